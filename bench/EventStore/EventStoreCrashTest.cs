@@ -3,11 +3,11 @@ using System.Diagnostics.Metrics;
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Bench.Harness;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
-using EventLog = Jarvis.Server.Events.EventLog;
+using EventLog = Jarvis.Platform.Events.EventLog;
 
 namespace Jarvis.Bench.EventStore;
 
@@ -118,7 +118,7 @@ internal static class EventStoreCrashTest
     }
 
     private static async Task<long> CountMissingAsync(
-        Jarvis.Server.Events.EventLog log,
+        EventLog log,
         List<long> acknowledgedIds,
         CancellationToken cancellationToken
     )

@@ -2,9 +2,8 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Bench.Harness;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Jarvis.Bench.History;

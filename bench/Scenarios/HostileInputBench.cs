@@ -1,9 +1,9 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Text;
+using Jarvis.Assistant.Chat;
 using Jarvis.Bench.Reporting;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Loop;
 
 namespace Jarvis.Bench.Scenarios;
 

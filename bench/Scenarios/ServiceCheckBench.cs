@@ -2,8 +2,8 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Bench.Harness;
 using Jarvis.Bench.Reporting;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Tests.Monitoring.ServiceChecks;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Monitoring.Problems;
 
 namespace Jarvis.Bench.Scenarios;
 

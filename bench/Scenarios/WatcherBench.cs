@@ -4,7 +4,7 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Bench.Harness;
 using Jarvis.Bench.Reporting;
-using Jarvis.Server.Watchers;
+using Jarvis.Maintenance.Watchers;
 using Jarvis.Testing;
 
 namespace Jarvis.Bench.Scenarios;

@@ -1,14 +1,11 @@
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
 using Jarvis.Server;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Evaluation;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Search;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 

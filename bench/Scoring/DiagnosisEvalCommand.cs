@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Connections.Clusters;
 
 namespace Jarvis.Bench.Scoring;
 

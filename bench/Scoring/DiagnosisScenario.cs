@@ -1,4 +1,4 @@
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Assistant.Investigation;
 
 namespace Jarvis.Bench.Scoring;
 

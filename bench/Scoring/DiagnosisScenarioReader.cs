@@ -1,12 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Investigation.Changes;
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Server.Investigation.Diagnosis;
+using Jarvis.Assistant.Investigation;
 
 namespace Jarvis.Bench.Scoring;
 

@@ -1,8 +1,7 @@
 using System.Text.Json;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Bench.Scoring;
 

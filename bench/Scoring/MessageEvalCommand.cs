@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
-using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Evaluation;
-using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Bench.Scoring;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
 
 namespace Jarvis.Bench.Scoring;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Investigation.Diagnosis;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
 
 namespace Jarvis.Bench.Scoring;
 

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using Jarvis.Bench.Harness;
 using Jarvis.Bench.Reporting;
-using Jarvis.Server.Tests.Voice;
-using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Tests.Server.Voice;
+using Jarvis.Server.Voice;
 
 namespace Jarvis.Bench.Voice;
 

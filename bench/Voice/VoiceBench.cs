@@ -2,9 +2,8 @@ using System.Globalization;
 using System.Net.Http.Json;
 using Jarvis.Bench.Harness;
 using Jarvis.Bench.Reporting;
-using Jarvis.Server.Tests.Voice;
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Synthesis;
+using Jarvis.Server.Tests.Server.Voice;
+using Jarvis.Server.Voice;
 
 namespace Jarvis.Bench.Voice;
 

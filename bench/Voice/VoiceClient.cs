@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Jarvis.Bench.Harness;
-using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Voice;
 using MessagePack;
 using Microsoft.AspNetCore.Http.Connections;
 using Microsoft.AspNetCore.SignalR.Client;

@@ -1,27 +1,13 @@
-using Jarvis.Server.Automation.DiskSpace;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Automation.RestorePoints;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Operations.Addresses;
-using Jarvis.Server.Operations.ContainerAccess;
-using Jarvis.Server.Operations.Hardware;
-using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Operations.NodeNetworks;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Operations.Pickers;
-using Jarvis.Server.Operations.Power;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Operations.Provisioning.Uploads;
-using Jarvis.Server.Operations.Settings;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Operations.Storages;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Networks;
+using Jarvis.Operations.Nodes;
+using Jarvis.Operations.Pickers;
+using Jarvis.Operations.Settings;
+using Jarvis.Operations.Storages;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Operations;
+namespace Jarvis.Operations;
 
 /// <summary>Registers the services that the tools for guests and nodes share.</summary>
 internal static class OperationsSetup

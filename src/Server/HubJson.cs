@@ -1,11 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Assistant;
-using Jarvis.Server.Assistant.Hubs;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Events.Hubs;
-using Jarvis.Server.Voice.Sessions;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Voice;
 
 namespace Jarvis.Server;
 

@@ -1,5 +1,5 @@
+using Jarvis.Platform.Core;
 using Jarvis.Server.Cli;
-using Jarvis.Server.Platform.Hosting;
 
 NativeHeap.LimitArenas();
 return await CliCommands.RunAsync(

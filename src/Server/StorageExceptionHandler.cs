@@ -1,8 +1,7 @@
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Diagnostics;
 
 namespace Jarvis.Server;

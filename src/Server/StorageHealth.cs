@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Jarvis.Server;

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server;
+namespace Jarvis.Shared;
 
 /// <summary>
 /// Compiled into every project of the server. Source generators replace these calls, and each sees only the endpoints

@@ -1,8 +1,6 @@
 using System.Net;
 using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Hosting;
 using Jarvis.Simulator.Nut;
 using Jarvis.Simulator.Pbs;

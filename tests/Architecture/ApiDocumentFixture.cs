@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
+using Jarvis.Platform.Core;
 using Jarvis.Server;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,6 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Architecture;
 

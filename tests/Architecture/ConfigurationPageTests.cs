@@ -3,8 +3,7 @@ using System.Reflection;
 using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Architecture;
 

@@ -1,6 +1,6 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Architecture;
 

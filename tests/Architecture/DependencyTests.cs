@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.Hosting;
 using static Jarvis.Architecture.DependencyRules;
 

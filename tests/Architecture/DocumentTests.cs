@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Cli;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Hosting;
 using Microsoft.Extensions.Configuration;
 
 namespace Jarvis.Architecture;

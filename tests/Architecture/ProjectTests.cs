@@ -1,4 +1,4 @@
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Architecture;
 

@@ -32,7 +32,7 @@ internal sealed class TypeScript
     }
 
     private string Interface(Type hub) =>
-        $"export interface {hub.Name[1..]} {{\n"
+        $"export interface {hub.Name[1..].Replace("HubClient", "Client", StringComparison.Ordinal)} {{\n"
         + string.Concat(
             from method in hub.GetMethods().OrderBy(m => m.MetadataToken)
             let args = string.Join(

@@ -1,6 +1,6 @@
+using Jarvis.Maintenance.Updates;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.RollingUpdates;
 
 namespace Jarvis.Architecture;
 

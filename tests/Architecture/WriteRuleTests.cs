@@ -1,14 +1,12 @@
+using Jarvis.Connections.Home;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Networks;
+using Jarvis.Operations.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Home;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Operations.ContainerAccess;
-using Jarvis.Server.Operations.NodeNetworks;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Platform.Hosting;
 using Mono.Cecil;
 
 namespace Jarvis.Architecture;

@@ -195,7 +195,7 @@ public sealed class ProtocolTests
     [Fact]
     public async Task A_viewer_is_offered_only_read_only_tools_and_is_refused_the_others()
     {
-        await using var host = await Host.StartAsync(role: Safety.Role.Viewer);
+        await using var host = await Host.StartAsync(role: Role.Viewer);
 
         var tools = (await host.SendAsync(ListToolsRequest)).Body.GetProperty("result").GetProperty("tools");
         var found = await host.CallAsync("search_tools", """{"query":"vm"}""", "?profile=facade");

@@ -1,10 +1,7 @@
 using System.Collections.Concurrent;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Search;
-using Jarvis.Server.Search.Embeddings;
-using Jarvis.Server.Search.Manual;
-using Jarvis.Server.Search.Ranking;
 using Microsoft.AspNetCore.Http.Json;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;

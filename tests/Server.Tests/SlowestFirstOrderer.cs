@@ -1,4 +1,4 @@
-using Jarvis.Server.Tests.Gate.SafetyCases;
+using Jarvis.Server.Tests.Gate.Hosting;
 using Xunit.Sdk;
 using Xunit.v3;
 

@@ -1,5 +1,5 @@
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Notifications.Channels;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Connections.Notifications;
 using Jarvis.Server.Voice;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,10 +1,10 @@
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Maintenance.Power;
 using Jarvis.Safety;
-using Jarvis.Server.Apps.Suggestions;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Tests.Apps;
-using Jarvis.Server.Ups.Nut;
+using Jarvis.Server.Tests.Maintenance.Apps;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,10 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Loop;
 
-namespace Jarvis.Server.Assistant;
+namespace Jarvis.Assistant.Chat;
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
 [JsonSerializable(typeof(TurnEvent))]

@@ -1,21 +1,8 @@
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Apps;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Matching;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Assistant.Models;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.StandingRequests;
-using Jarvis.Server.Investigation.Agent;
-using Jarvis.Server.LanguageModels.Providers.Pseudonymization;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Registers the assistant's services and endpoints.</summary>
 internal static class AssistantSetup

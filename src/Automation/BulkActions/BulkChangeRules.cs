@@ -1,10 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Operations;
 
-namespace Jarvis.Server.Automation.Bulk;
+namespace Jarvis.Automation.BulkActions;
 
 /// <summary>The rules of the tools that change hundreds of guests, and skip those that would make the gate refuse the call.</summary>
 internal static class BulkChangeRules

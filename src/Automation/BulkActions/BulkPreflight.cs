@@ -1,13 +1,11 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Actions;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Power;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Automation.Bulk;
+namespace Jarvis.Automation.BulkActions;
 
 /// <summary>The result of checking one guest of a bulk action.</summary>
 internal sealed record BulkCheck(GuestView Guest)

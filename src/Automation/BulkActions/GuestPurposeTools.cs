@@ -1,19 +1,14 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Pickers;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Pickers;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.Bulk;
+namespace Jarvis.Automation.BulkActions;
 
 public sealed record PurposeEntry(GuestRef Guest, [Length(1, GuestPurpose.MaxLength)] string Purpose);
 

@@ -1,19 +1,15 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Pickers;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Pickers;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 using Snapshot = Jarvis.Proxmox.Wire.Snapshot;
 
-namespace Jarvis.Server.Automation.Bulk;
+namespace Jarvis.Automation.BulkActions;
 
 /// <summary>Deletes the old snapshots of many guests, with one plan and one approval.</summary>
 internal sealed class OldSnapshotTools(

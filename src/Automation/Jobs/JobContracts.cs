@@ -1,11 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.Jobs;
+namespace Jarvis.Automation.Jobs;
 
 [JsonConverter(typeof(CamelCaseEnumConverter<JobStatus>))]
 public enum JobStatus

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Automation.Jobs;
+namespace Jarvis.Automation.Jobs;
 
 /// <summary>Continues jobs and rebooting runs once the server has started, and holds them before it stops.</summary>
 internal sealed class JobLifetime(SafetyKernel kernel) : IHostedLifecycleService

@@ -1,9 +1,8 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Automation.Jobs;
+namespace Jarvis.Automation.Jobs;
 
 /// <summary>Reports a job that has stopped. The first line of the event's full summary names it, and the rest says why.</summary>
 internal sealed class JobNotifier() : EventNotifier("job")

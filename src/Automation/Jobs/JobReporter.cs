@@ -1,14 +1,13 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.GuestChanges;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestChanges;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.Jobs;
+namespace Jarvis.Automation.Jobs;
 
 /// <summary>Builds the report of a job, and the job that undoes it, from the gate's records.</summary>
 /// <param name="getKernel">Resolved on use, so that a tool can use this class.</param>

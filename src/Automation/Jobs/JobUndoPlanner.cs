@@ -1,11 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.Jobs;
+namespace Jarvis.Automation.Jobs;
 
 /// <summary>The job that reverses another one, and the indexes of the steps that it reverses.</summary>
 internal sealed record JobUndo(UndoCall? Call, IReadOnlySet<int> ReversedSteps);

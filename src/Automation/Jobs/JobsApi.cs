@@ -1,15 +1,13 @@
 using System.Security.Claims;
 using System.Text.Json.Nodes;
+using Jarvis.Gate.Hosting;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Gate.Endpoints;
-using Jarvis.Server.Monitoring.Runbooks.Custom;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Automation.Jobs;
+namespace Jarvis.Automation.Jobs;
 
 /// <summary>The <c>/api/jobs</c> endpoints. The <c>run_job</c> tool starts a job, because that needs an approval.</summary>
 internal static class JobsApi

@@ -1,6 +1,6 @@
-using Jarvis.Server.Gate;
+using Jarvis.Gate.Hosting;
 
-namespace Jarvis.Server.Automation.Jobs;
+namespace Jarvis.Automation.Jobs;
 
 /// <summary>Registers the server's part of jobs. The safety gate stores them and runs their steps.</summary>
 internal static class JobsSetup

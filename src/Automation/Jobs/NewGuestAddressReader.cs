@@ -1,8 +1,6 @@
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Automation.Jobs;
+namespace Jarvis.Automation.Jobs;
 
 /// <summary>Adds the IP addresses of the guests that a job has created to its report.</summary>
 internal sealed class NewGuestAddressReader(

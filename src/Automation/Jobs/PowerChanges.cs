@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Automation.Jobs;
+namespace Jarvis.Automation.Jobs;
 
 /// <summary>Classifies the tools and bulk actions that turn guests on or off.</summary>
 internal static class PowerChanges

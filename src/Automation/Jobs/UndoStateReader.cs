@@ -1,19 +1,17 @@
 using System.Collections.Frozen;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Gate.Hosting;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Maintenance.GuestChanges;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Networks;
+using Jarvis.Operations.Planning;
+using Jarvis.Operations.Settings;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestChanges;
-using Jarvis.Server.Backups.Jobs;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.NodeNetworks;
-using Jarvis.Server.Operations.Settings;
 
-namespace Jarvis.Server.Automation.Jobs;
+namespace Jarvis.Automation.Jobs;
 
 /// <summary>Reads what an undo would overwrite, so that only a later change of that part refuses it.</summary>
 internal sealed class UndoStateReader(
@@ -334,7 +332,7 @@ internal sealed class UndoStateReader(
         return new($"{cluster.Key}/{id}/identity", identity, change) { IsIdentity = true };
     }
 
-    private sealed record GuestState(GuestHandle Handle, Proxmox.GuestConfig Config, UndoFact Identity)
+    private sealed record GuestState(GuestHandle Handle, GuestConfig Config, UndoFact Identity)
     {
         public string Name => Handle.Guest.DisplayName;
 

@@ -1,17 +1,13 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Operations.Power;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.Jobs;
+namespace Jarvis.Automation.Jobs;
 
 /// <summary>Tools with which a job waits before its next step.</summary>
 internal sealed class WaitTools(

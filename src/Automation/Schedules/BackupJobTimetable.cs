@@ -1,14 +1,10 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Scheduling;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>A Proxmox backup job, its runs, and the first of an action's guests that it backs up.</summary>
 internal sealed record CoveringJob(ScheduledBackup Job, ScheduleTiming Timing, GuestView Guest);

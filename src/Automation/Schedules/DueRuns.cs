@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>
 /// The runs of a schedule that have become due: at most one to start now, and the missed ones before it.

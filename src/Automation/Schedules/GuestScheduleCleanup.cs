@@ -1,12 +1,12 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>Deletes the schedules of a deleted guest, and takes it out of those that also cover other guests.</summary>
 internal sealed class GuestScheduleCleanup(ScheduleStore store, TargetResolver resolver, EventLog events) : IGuestData

@@ -1,8 +1,8 @@
 using System.Globalization;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Operations.Provisioning.Templates;
+using Jarvis.Gate.Hosting;
+using Jarvis.Operations.Guests;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>Finds the active and paused schedules whose <c>guest</c> argument is one guest.</summary>
 internal sealed class GuestScheduleSource(ScheduleStore store) : IGuestScheduleSource

@@ -1,7 +1,8 @@
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>The reason why a run cannot start yet.</summary>
 /// <param name="Text">Shown while the run waits, also to viewers.</param>

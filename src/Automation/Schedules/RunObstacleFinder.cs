@@ -1,10 +1,10 @@
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Maintenance.Power;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>Finds what a run must wait for, apart from other scheduled runs.</summary>
 internal sealed class RunObstacleFinder(

@@ -1,16 +1,11 @@
 using System.Globalization;
+using Jarvis.Automation.BulkActions;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Bulk;
-using Jarvis.Server.Backups.Actions;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Scheduling;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>
 /// Writes the warnings of a new schedule's plan: why its runs would fail, and what they would wait for.

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Gate.Hosting;
 using Jarvis.Safety;
-using Jarvis.Server.Gate;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>Shows the arguments of a schedule without what other routes hide from the reader.</summary>
 internal static class ScheduleArguments

@@ -1,11 +1,10 @@
 using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Scheduling;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>A schedule and its standing approval.</summary>
 internal sealed class ScheduleEntity : IClusterOwned

@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Events;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Platform.Persistence;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>Ties schedules to the accounts of their creator and approver, and ends them with those accounts.</summary>
 internal sealed class ScheduleOwnership(ScheduleStore store, AccountStore accounts, EventLog events) : IAccountData

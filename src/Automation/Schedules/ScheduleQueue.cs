@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>
 /// The unfinished runs, in the order in which they became due. Runs that share a resource, such as a guest, take turns.

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>Reads a changed schedule back from the store. Each method returns the tool's result unchanged.</summary>
 internal static class ScheduleReadBacks

@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.References;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>
 /// The users and arguments of the schedules that can still run. They were approved, so a removal cannot change them.

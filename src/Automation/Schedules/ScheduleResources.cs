@@ -1,10 +1,9 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>Lists the guests, nodes and storages that a schedule acts on, as references such as <c>guest/100</c>.</summary>
 internal static class ScheduleResources

@@ -1,11 +1,10 @@
 using System.Collections.Concurrent;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Platform.Persistence;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>
 /// Narrows a schedule with the scope of its creator or approver, and pauses it when one of them loses the role that it

@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>
 /// Stores and reports the outcome of runs. It tries again while the disk is full, and corrects an unknown outcome once

@@ -1,12 +1,11 @@
 using System.Data.Common;
 using System.Globalization;
 using System.Text;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>Waits until a claimed run can start, and sends it through the safety gate.</summary>
 internal sealed partial class ScheduleRunner(

@@ -1,14 +1,12 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Scheduling;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>Creates, lists, pauses and revokes schedules. A caller with a scope has access only to their own.</summary>
 internal sealed class ScheduleService(

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>A schedule that still has runs, or that is paused.</summary>
 /// <param name="Id">The schedule's ID.</param>

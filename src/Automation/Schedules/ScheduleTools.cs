@@ -1,14 +1,12 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Nodes;
+using Jarvis.Automation.Jobs;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Jobs;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>Tools that create, list, pause, resume and delete schedules.</summary>
 internal sealed class ScheduleTools(

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>
 /// Queues due runs and records missed ones. Reads the database only after a change, when a run is due, or when the

@@ -1,14 +1,12 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Automation.Jobs;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Bulk;
-using Jarvis.Server.Automation.Jobs;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>The guests that an action applies to at this moment.</summary>
 internal sealed record ActionGuests(LiveCluster Cluster, IReadOnlyList<GuestView> Guests);

@@ -1,8 +1,7 @@
-using Jarvis.Server.Operations.Provisioning.Templates;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>Registers the scheduler.</summary>
 internal static class SchedulesSetup

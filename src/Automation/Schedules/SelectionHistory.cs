@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>
 /// Remembers the guests that a schedule's selector has matched, to report those that it no longer does.

@@ -1,12 +1,10 @@
 using System.Data.Common;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>Recommends a limit for each schedule that never deletes its snapshots.</summary>
 internal sealed class SnapshotLimitScan(ScheduleStore store) : IHealthScanStep

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>Finds the schedules whose snapshots accumulate, and the arguments that limit them.</summary>
 internal static class SnapshotLimits

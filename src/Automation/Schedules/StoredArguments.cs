@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Automation.Jobs;
+using Jarvis.Automation.Jobs;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Automation.Schedules;
 
 /// <summary>Edits the arguments that a schedule stores as JSON.</summary>
 internal static class StoredArguments

@@ -1,11 +1,9 @@
 using System.Data.Common;
 using System.Text.Json;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Cameras;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>
 /// Stores the images that tool calls captured, keyed by the call's audit ID, so that a conversation can show them

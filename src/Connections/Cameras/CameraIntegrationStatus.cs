@@ -1,6 +1,6 @@
-using Jarvis.Server.Search;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Cameras;
+namespace Jarvis.Connections.Cameras;
 
 internal sealed class CameraIntegrationStatus(CameraMonitor monitor) : IIntegrationStatus
 {

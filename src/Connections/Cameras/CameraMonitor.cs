@@ -2,17 +2,12 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Cameras.Streaming;
-using Jarvis.Server.Cameras.Visitors;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Cameras;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>
 /// Monitors the cameras and publishes events for visitors at entrances. Receives detections over MQTT, and polls

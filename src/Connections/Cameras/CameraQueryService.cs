@@ -1,9 +1,7 @@
 using System.Security.Claims;
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Cameras.Streaming;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cameras;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>Read-only camera and detection queries for the API and the tools.</summary>
 internal sealed class CameraQueryService(

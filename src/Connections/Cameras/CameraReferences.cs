@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.References;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cameras;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>The model that analyzes images. It stays, so that no image goes to a model that nobody chose.</summary>
 internal sealed class CameraReferences(CameraSettingsStore store) : IReferenceSource<CameraRules>

@@ -1,13 +1,8 @@
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Cameras;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>
 /// Changes the Frigate connection and the camera rules. Changes run one at a time, and a connection is tested before it

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Cameras;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>The current status of Frigate and its cameras.</summary>
 internal sealed record CameraSystemStatus

@@ -1,13 +1,10 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Cameras.Streaming;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
 
-namespace Jarvis.Server.Cameras;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>Tools for camera snapshots, detections and live feeds.</summary>
 [RequiresIntegration(Integration.Cameras)]

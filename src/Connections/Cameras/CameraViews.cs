@@ -1,9 +1,8 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Cameras.Frigate;
 
-namespace Jarvis.Server.Cameras;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>The current state of the cameras.</summary>
 /// <param name="SetUp">False if Frigate is not configured.</param>

@@ -1,15 +1,11 @@
 using System.Data.Common;
 using System.Net;
 using System.Security.Claims;
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Cameras.Streaming;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.References;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Cameras;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary><c>/api/cameras</c>: cameras and detections for viewers, and camera settings for administrators.</summary>
 internal static class CamerasApi

@@ -1,12 +1,9 @@
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Cameras.Streaming;
-using Jarvis.Server.Cameras.Visitors;
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Workers;
-using Jarvis.Server.Search;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Cameras;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>Registers the Frigate camera integration.</summary>
 internal static class CamerasSetup

@@ -1,9 +1,7 @@
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Jarvis.Server.Clusters;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reports whether each cluster is reachable and whether metric history is being stored.</summary>
 internal sealed class ClusterHealthCheck(LiveClusters clusters, MetricHistory history) : IHealthCheck

@@ -1,8 +1,7 @@
 using System.Diagnostics.Metrics;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Metrics about Proxmox API usage and cluster state, for Prometheus and OpenTelemetry.</summary>
 internal sealed class ClusterMeters

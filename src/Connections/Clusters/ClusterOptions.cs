@@ -1,12 +1,10 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Clusters;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The clusters to monitor (<c>Clusters:0:…</c>, <c>Clusters:1:…</c>).</summary>
 public sealed class ClusterOptions : IValidatableObject

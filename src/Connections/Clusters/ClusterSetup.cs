@@ -1,28 +1,8 @@
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.References;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Clusters;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The clusters as configured.</summary>
 internal sealed class ConfiguredClusters

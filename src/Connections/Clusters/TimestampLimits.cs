@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters;
+namespace Jarvis.Connections.Clusters;
 
 internal static class TimestampLimits
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Home;
+namespace Jarvis.Connections.Home;
 
 /// <summary>Resolves a phrase such as "the front door" to exposed entities.</summary>
 internal static class EntityNameMatcher

@@ -1,12 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Home.HomeAssistant;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Home;
+namespace Jarvis.Connections.Home;
 
 /// <summary>
 /// Sends commands to smart home devices and verifies the result, because Home Assistant accepting a command does not

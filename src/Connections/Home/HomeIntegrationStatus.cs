@@ -1,8 +1,6 @@
-using Jarvis.Server.Home.HomeAssistant;
-using Jarvis.Server.Home.Presence;
-using Jarvis.Server.Search;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Home;
+namespace Jarvis.Connections.Home;
 
 internal sealed class HomeIntegrationStatus(HomeAssistantStateWorker stateWorker, PresenceTracker presence)
     : IIntegrationStatus

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.References;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Home;
+namespace Jarvis.Connections.Home;
 
 /// <summary>The cluster whose node looks for the residents' phones. It stays, because phones need a node.</summary>
 internal sealed class HomeReferences(HomeSettingsStore store) : IReferenceSource<HomeSettings>

@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 
-namespace Jarvis.Server.Home;
+namespace Jarvis.Connections.Home;
 
 /// <summary>
 /// The exposed entities, their limits and the residents. Properties omitted from JSON keep their defaults.

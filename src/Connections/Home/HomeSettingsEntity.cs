@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Home;
+namespace Jarvis.Connections.Home;
 
 /// <summary>The smart home settings.</summary>
 internal sealed class HomeSettingsEntity

@@ -1,12 +1,9 @@
 using System.Net;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Home.HomeAssistant;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Home;
+namespace Jarvis.Connections.Home;
 
 /// <summary>
 /// Changes the smart home settings, one change at a time. A connection is saved only if its test succeeds.

@@ -1,12 +1,9 @@
 using System.Data.Common;
 using System.Text.Json;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 
-namespace Jarvis.Server.Home;
+namespace Jarvis.Connections.Home;
 
 /// <summary>The address of Home Assistant and a long-lived access token.</summary>
 internal sealed record HomeAccess(Uri Address, string Token, bool Simulated);

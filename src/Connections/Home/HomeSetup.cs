@@ -1,11 +1,9 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Home.HomeAssistant;
-using Jarvis.Server.Home.Presence;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Workers;
-using Jarvis.Server.Search;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Home;
+namespace Jarvis.Connections.Home;
 
 /// <summary>Registers the Home Assistant integration and presence detection.</summary>
 internal static class HomeSetup

@@ -3,15 +3,13 @@ using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Home.HomeAssistant;
-using Jarvis.Server.Home.Presence;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
 
-namespace Jarvis.Server.Home;
+namespace Jarvis.Connections.Home;
 
 /// <summary>Smart home tools. They reach only the Home Assistant entities that an administrator has exposed.</summary>
 [RequiresIntegration(Integration.Home)]

@@ -1,6 +1,4 @@
-using Jarvis.Server.Home.HomeAssistant;
-
-namespace Jarvis.Server.Home;
+namespace Jarvis.Connections.Home;
 
 /// <summary>Maps exposed entities to API views, using their configured names.</summary>
 internal static class HomeViewMapper

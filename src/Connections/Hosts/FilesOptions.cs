@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Hosts;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// Adjusts which files on nodes and guests the tools can access. Secrets, devices and pseudo-files are always blocked.

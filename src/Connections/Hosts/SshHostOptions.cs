@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Platform.Configuration;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Hosts;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// Nodes that use your own SSH key (<c>Ssh:Hosts:0:…</c>). The first entry that matches a node applies, and takes

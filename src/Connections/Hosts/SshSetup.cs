@@ -1,15 +1,9 @@
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Hosts.Temperatures;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Telemetry;
-using Jarvis.Server.Platform.Workers;
-using Jarvis.Server.Search;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Hosts;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Registers SSH commands and file access.</summary>
 internal static class SshSetup

@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 
-namespace Jarvis.Server.Hosts;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>SSH terminals on nodes and in containers, and guest consoles through Proxmox.</summary>
 public sealed class TerminalOptions

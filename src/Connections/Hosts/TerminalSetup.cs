@@ -1,7 +1,6 @@
-using Jarvis.Server.Hosts.Terminals;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Hosts;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Registers the interactive terminals.</summary>
 internal static class TerminalSetup

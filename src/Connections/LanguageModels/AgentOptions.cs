@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 
-namespace Jarvis.Server.LanguageModels;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Assistant settings: spending caps, and timeouts and retries for model providers.</summary>
 public sealed class AgentOptions

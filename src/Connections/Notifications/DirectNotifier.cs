@@ -1,9 +1,7 @@
 using System.Data.Common;
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Routing;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Notifications;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>
 /// Reports problems of Jarvis itself, which can stop the event log and the outbox. Each route gets one message for a

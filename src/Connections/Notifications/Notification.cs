@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Notifications;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>The category of a notification. Routes filter by category.</summary>
 [JsonConverter(typeof(CamelCaseEnumConverter<NotificationKind>))]

@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Notifications;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>A rule that sends matching notifications to channels.</summary>
 public sealed record NotificationRoute

@@ -1,11 +1,7 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Outbox;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Notifications;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Sends the reminders of open problems and the heartbeat, and applies the retention of the outbox.</summary>
 internal sealed class NotificationScheduler(

@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 
-namespace Jarvis.Server.Notifications;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>
 /// The routes and timing of notifications. Properties with defaults have setters, because an init-only property loses

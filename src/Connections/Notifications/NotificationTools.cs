@@ -1,10 +1,9 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Notifications.Outbox;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Notifications;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>
 /// The tool that sends a message through the configured notification channels. A caller cannot choose any other

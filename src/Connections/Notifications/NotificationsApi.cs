@@ -2,17 +2,13 @@ using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Outbox;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.References;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Notifications;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>A channel to add or update. Stored secrets that the request omits are kept.</summary>
 public sealed record ChannelRequest

@@ -1,10 +1,6 @@
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Outbox;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Notifications;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Registers the notification channels and services.</summary>
 internal static class NotificationsSetup

@@ -1,7 +1,6 @@
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Notifications;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>A notification prepared for one channel.</summary>
 /// <param name="Id">The same for every attempt, so that the receiver can detect duplicates.</param>

@@ -1,13 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.ApiKeys;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate.Endpoints;
-using ApiKey = Jarvis.Server.Auth.ApiKeys.ApiKey;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>The permissions of an API key, stored with it as JSON.</summary>
 public sealed record ApiKeyPermissions(AccountRole Role, Tier Ceiling, IReadOnlyList<Grant> Grants)
@@ -78,7 +75,7 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
         JsonSerializer.Serialize(permissions, GateJson.Default.ApiKeyPermissions);
 
     private async ValueTask<(
-        Jarvis.Safety.Role Role,
+        Role Role,
         ApiKeyPermissions Rights,
         Guid? AccountId
     )?> GetEffectivePermissionsAsync(ApiKey key, CancellationToken cancellationToken)
@@ -92,7 +89,7 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
         }
 
         var permissions = GetPermissions(key);
-        var role = permissions.Role == AccountRole.Operator ? Jarvis.Safety.Role.Operator : Jarvis.Safety.Role.Viewer;
+        var role = permissions.Role == AccountRole.Operator ? Role.Operator : Role.Viewer;
         var scope = AccessScope.Intersect(permissions.Scope, owner.Scope);
         var grants = permissions
             .Grants.Select(grant =>

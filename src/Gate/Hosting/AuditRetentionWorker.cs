@@ -1,8 +1,8 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Deletes the audit text of old read-only calls, if a retention is configured.</summary>
 internal sealed class AuditRetentionWorker(

@@ -1,33 +1,31 @@
 using System.Data.Common;
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// Maps accounts to kernel callers. This is the only place where account roles are converted to kernel roles.
 /// </summary>
 internal sealed class CallerFactory(AccountStore accounts, SessionService sessionService)
 {
-    public static Jarvis.Safety.Role ToSafetyRole(Jarvis.Server.Auth.Accounts.AccountRole role) =>
+    public static Role ToSafetyRole(AccountRole role) =>
         role switch
         {
-            Jarvis.Server.Auth.Accounts.AccountRole.Admin => Jarvis.Safety.Role.Admin,
+            AccountRole.Admin => Role.Admin,
             // A voice device can do whatever an operator can do without the web UI.
-            Jarvis.Server.Auth.Accounts.AccountRole.Operator or Jarvis.Server.Auth.Accounts.AccountRole.Device => Jarvis
+            AccountRole.Operator or AccountRole.Device => Jarvis
                 .Safety
                 .Role
                 .Operator,
-            _ => Jarvis.Safety.Role.Viewer,
+            _ => Role.Viewer,
         };
 
     /// <summary>
     /// Returns the account's current role, or null if it was deleted. While the database is unavailable, uses the role
     /// of the user's active sessions, including an emergency session: a role change would have ended them.
     /// </summary>
-    public async ValueTask<Jarvis.Safety.Role?> GetCurrentRoleAsync(string user, CancellationToken cancellationToken) =>
+    public async ValueTask<Role?> GetCurrentRoleAsync(string user, CancellationToken cancellationToken) =>
         (await GetCurrentAccessAsync(user, cancellationToken))?.Role;
 
     /// <summary>Returns the account's current scope. A deleted account can access nothing.</summary>
@@ -94,10 +92,10 @@ internal sealed class CallerFactory(AccountStore accounts, SessionService sessio
 }
 
 /// <summary>The current role and scope of an account.</summary>
-internal readonly record struct AccountAccess(Jarvis.Server.Auth.Accounts.AccountRole AccountRole, AccessScope? Scope)
+internal readonly record struct AccountAccess(AccountRole AccountRole, AccessScope? Scope)
 {
     /// <summary>The role of the account's own requests. A device lends it to no key or app.</summary>
-    public Jarvis.Safety.Role Role => CallerFactory.ToSafetyRole(AccountRole);
+    public Role Role => CallerFactory.ToSafetyRole(AccountRole);
 
     /// <summary>Null during an emergency sign-in.</summary>
     public Guid? AccountId { get; init; }

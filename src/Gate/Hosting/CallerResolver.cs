@@ -1,9 +1,9 @@
 using System.Security.Claims;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Platform.Callers;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Resolves callers from the principals of signed-in sessions.</summary>
 internal sealed class CallerResolver(CallerFactory callerFactory, SafetyKernel kernel) : ICallerResolver

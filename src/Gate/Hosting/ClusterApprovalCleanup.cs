@@ -1,7 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Persistence;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Withdraws the approval requests of a removed cluster.</summary>
 internal sealed class ClusterApprovalCleanup(IServiceProvider services) : IClusterData

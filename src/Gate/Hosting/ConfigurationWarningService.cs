@@ -1,11 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Tls;
-using Jarvis.Server.Platform.Workers;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Collects the settings and protections that have no effect, and logs each warning when it appears.</summary>
 internal sealed partial class ConfigurationWarningService(

@@ -1,11 +1,9 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Gate.Endpoints;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// Presents proposed fixes as approval requests with the ID <c>fix-INCIDENT</c>. Deciding on one first creates a real

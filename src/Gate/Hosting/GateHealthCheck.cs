@@ -1,7 +1,7 @@
 using Jarvis.Safety;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Reports whether the audit log is writable and intact, and whether the kill switch is on.</summary>
 internal sealed class GateHealthCheck(SafetyKernel kernel) : IHealthCheck

@@ -1,21 +1,12 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Gate.Endpoints;
-using Jarvis.Server.Gate.OAuth;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Registers the safety kernel and maps its HTTP endpoints.</summary>
 internal static class GateSetup

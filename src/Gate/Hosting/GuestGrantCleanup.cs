@@ -1,10 +1,9 @@
 using System.Globalization;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.ApiKeys;
-using Jarvis.Server.Platform.Persistence;
-using ApiKey = Jarvis.Server.Auth.ApiKeys.ApiKey;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Takes a deleted guest out of the grants of API keys, which name it only by its VMID.</summary>
 internal sealed class GuestGrantCleanup(ApiKeyStore keys) : IGuestData

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Answers the gate's questions about an undo, which need the tools of all features.</summary>
 internal interface IUndoStateSource

@@ -1,11 +1,9 @@
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Answers the gate's questions about the steps of a job.</summary>
 internal sealed class JobHost(LiveClusters clusters, LiveStateReader facts)

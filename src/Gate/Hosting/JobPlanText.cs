@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Lists the steps of a job for channels that show a plan as text. The gate has escaped each text to one line.</summary>
 internal static class JobPlanText

@@ -1,10 +1,8 @@
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.ApiKeys;
-using Jarvis.Server.Gate.Endpoints;
-using Jarvis.Server.Gate.OAuth;
-using Jarvis.Server.Platform.References;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>The scopes and grants of API keys, and the scopes of connected apps.</summary>
 internal sealed class KeyReferences(ApiKeyStore keys, OAuthGrantStore apps, OAuthRevocationService revocation)

@@ -1,12 +1,9 @@
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.ApiKeys;
-using Jarvis.Server.Gate.OAuth;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Lowers the stored permissions of API keys and connected apps with those of their owner.</summary>
 internal sealed class KeyRestriction : IDelegatedAccess

@@ -1,20 +1,15 @@
 using System.Data.Common;
-using Jarvis.Server.Auth.Oidc;
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Backups.Pbs;
-using Jarvis.Server.Cameras;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Home;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Connections.Cameras;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Home;
+using Jarvis.Connections.Hosts;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Connections.Notifications;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>A secret that a configured feature needs but no longer has.</summary>
 /// <param name="Name">Such as "the API token of the cluster Home". Every signed-in user can read it, so it names no user.</param>

@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Activities;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Describes the kernel's notices for users. A notice's own text has tool names and the names of API keys.</summary>
 internal static class NoticeDescriber

@@ -1,8 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// Clears the approval passphrase on behalf of <c>jarvis keyword reset</c>. The command only leaves a signal file, because

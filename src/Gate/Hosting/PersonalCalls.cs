@@ -1,7 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>The requests and results of reminders, standing requests and memories quote what only their owner may see.</summary>
 internal static class PersonalCalls

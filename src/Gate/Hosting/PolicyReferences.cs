@@ -1,7 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.References;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>The protections and two-person rules. Only an administrator lifts one, so they outlive their targets.</summary>
 internal sealed class PolicyReferences(SafetyKernel kernel) : IReferenceSource<Policy>

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>A fix that a runbook has proposed. <c>ApprovalId</c> is set once a user has opened it.</summary>
 /// <remarks><c>Caution</c> is the runbook's own reason for an approval, such as a crash without proof.</remarks>

@@ -1,10 +1,8 @@
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>The fixes that monitoring has proposed. They outlast approval requests, which expire within minutes.</summary>
 internal sealed class ProposedFixSource(

@@ -1,7 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Workers;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Periodically determines the outcome of runs whose completion was not observed.</summary>
 internal sealed class RunReconciliationWorker(SafetyKernel kernel, WorkerSupervisor supervisor)

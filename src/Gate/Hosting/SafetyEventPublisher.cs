@@ -1,11 +1,9 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Events;
-using Jarvis.Server.Gate.Endpoints;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Publishes the kernel's notices to the event log, which the web UI subscribes to.</summary>
 internal sealed partial class SafetyEventPublisher(

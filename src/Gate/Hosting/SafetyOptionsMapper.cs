@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Converts the server's configuration to the kernel's options.</summary>
 internal static class SafetyOptionsMapper

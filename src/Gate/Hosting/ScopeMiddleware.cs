@@ -1,11 +1,9 @@
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.ApiKeys;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Authorization;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// Refuses callers with a scope on undeclared routes, and runs their other requests in that <see cref="AmbientScope"/>.

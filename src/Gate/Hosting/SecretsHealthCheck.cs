@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Reports the secrets that must be entered again.</summary>
 internal sealed class SecretsHealthCheck(LostSecretStore lostSecrets) : IHealthCheck

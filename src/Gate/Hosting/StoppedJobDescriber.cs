@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Events;
-using Jarvis.Server.LanguageModels.ToolResults;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// Describes a stopped job for its event and notification. These reach other services, so they quote neither a step's

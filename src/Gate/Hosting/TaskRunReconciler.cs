@@ -1,12 +1,11 @@
 using System.Collections.Frozen;
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Operations.Guests;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Operations.Provisioning;
 
-namespace Jarvis.Server.Gate;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Determines the outcome of an unfinished run that keeps no record, from its task and the state of the cluster.</summary>
 internal sealed class TaskRunReconciler(

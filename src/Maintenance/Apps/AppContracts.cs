@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.Actions;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Apps;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>What runs an app. <c>script</c> is an app from the community scripts.</summary>
 public enum AppKind

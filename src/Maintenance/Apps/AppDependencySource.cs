@@ -1,11 +1,8 @@
 using System.Data.Common;
 using System.Net;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Apps;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Adds the discovered apps, their shared networks and the addresses of their guests to the dependency map.</summary>
 internal sealed class AppDependencySource(AppInventory inventory) : IDependencySource

@@ -1,7 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Apps;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Finds discovered apps by the name that a user or a model gives.</summary>
 internal static class AppLookup

@@ -1,9 +1,7 @@
 using System.Data.Common;
-using Jarvis.Server.Apps.Catalog;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Apps;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Provides the names of apps and their Compose projects.</summary>
 internal sealed class AppNameSource(AppReader reader) : IGuestContentSource

@@ -1,9 +1,6 @@
-using Jarvis.Server.Apps.Catalog;
-using Jarvis.Server.Apps.Images;
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Apps;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>An app with its current status in <c>Item</c>, and the facts of its last report in <c>App</c>.</summary>
 internal sealed record CurrentApp(LiveCluster Cluster, GuestView Guest, GuestApp App, AppItem Item, AppAddress? Address)

@@ -1,8 +1,7 @@
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.References;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Apps;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>The pool that app discovery is limited to.</summary>
 internal sealed class AppReferences(AppDiscoveryStore store, LiveClusters clusters)

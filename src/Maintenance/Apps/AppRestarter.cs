@@ -1,15 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Apps.Commands;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Apps;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Restarts an app, and then the containers that use its network, which would otherwise run on without one.</summary>
 internal sealed class AppRestarter(

@@ -1,8 +1,6 @@
-using Jarvis.Server.Apps.Catalog;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Apps;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>The one place that derives the state and health of an app.</summary>
 internal static class AppStateRules

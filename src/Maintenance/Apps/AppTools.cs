@@ -1,17 +1,12 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Apps.Commands;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
 
-namespace Jarvis.Server.Apps;
+namespace Jarvis.Maintenance.Apps;
 
 public sealed record AppRow(
     string Name,

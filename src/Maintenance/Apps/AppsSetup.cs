@@ -1,18 +1,9 @@
-using Jarvis.Server.Apps.Alerts;
-using Jarvis.Server.Apps.Commands;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Apps.Images;
-using Jarvis.Server.Apps.Inside;
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Apps.Suggestions;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Hosts.Guests;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
-using Jarvis.Server.Search;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Apps;
+namespace Jarvis.Maintenance.Apps;
 
 internal static class AppsSetup
 {

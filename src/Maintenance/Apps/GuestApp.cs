@@ -1,7 +1,6 @@
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Apps;
+namespace Jarvis.Maintenance.Apps;
 
 internal readonly record struct AppStatus(AppState State, AppHealth Health, string? Detail = null)
 {

@@ -1,9 +1,7 @@
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Apps;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Reads the apps of one guest again for a question about it, because the last report can be minutes old.</summary>
 internal sealed class OnDemandAppReader(

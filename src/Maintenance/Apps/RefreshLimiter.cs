@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Apps;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Limits the refreshes that users request, which the call budget does not count.</summary>
 internal sealed class RefreshLimiter(TimeProvider time)

@@ -1,14 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Backups.Jobs;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Backups;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The <c>/api/backups</c> endpoints.</summary>
 internal static class BackupsApi

@@ -1,14 +1,7 @@
-using Jarvis.Server.Backups.Actions;
-using Jarvis.Server.Backups.Alerts;
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Backups.Jobs;
-using Jarvis.Server.Backups.Recovery;
-using Jarvis.Server.Monitoring.HealthChecks.Reports;
-using Jarvis.Server.Platform.Telemetry;
+using Jarvis.Monitoring.Reports;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups;
+namespace Jarvis.Maintenance.Backups;
 
 internal static class BackupsSetup
 {

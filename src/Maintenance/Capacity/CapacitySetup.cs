@@ -1,8 +1,7 @@
-using Jarvis.Server.Capacity.HighAvailability;
-using Jarvis.Server.Monitoring.HealthChecks.Reports;
-using Jarvis.Server.Search;
+using Jarvis.Monitoring.Reports;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Capacity;
+namespace Jarvis.Maintenance.Capacity;
 
 internal static class CapacitySetup
 {

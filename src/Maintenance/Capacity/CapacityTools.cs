@@ -1,16 +1,11 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Capacity;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>The capacity planning tools.</summary>
 internal sealed class CapacityTools(

@@ -1,10 +1,7 @@
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Capacity;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>Reports file systems of guests that are forecast to be full within days.</summary>
 [AlertKind(AlertKinds.DiskForecast, "is forecast to run out of disk space")]

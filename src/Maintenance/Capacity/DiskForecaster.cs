@@ -1,12 +1,9 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Capacity;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>Forecasts when a file system of a guest will be full.</summary>
 /// <param name="getUsage">Returns the last reading from inside a guest, or null if there is none.</param>

@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Capacity;
+namespace Jarvis.Maintenance.Capacity;
 
 internal static class ForecastHistory
 {

@@ -1,8 +1,8 @@
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Placement;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
 
-namespace Jarvis.Server.Capacity;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>One result of the check whether a guest can start on a node. <c>Reason</c> is a clause.</summary>
 internal sealed record StartCheck(RecoveryOutcome Outcome, string? Reason, RecoveryFix? Fix = null);

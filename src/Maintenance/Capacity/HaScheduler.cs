@@ -1,11 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Migration;
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Capacity;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>
 /// Chooses recovery nodes as the basic scheduler of pve-ha-manager does: by priority, then affinity, then number of

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Capacity;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>What happens if a node fails. <c>ResetNodes</c> lists the nodes that fence themselves without quorum.</summary>
 public sealed record NodeLossPrediction(

@@ -1,17 +1,12 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Operations.Placement;
-using Jarvis.Server.Platform.Tools;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
-namespace Jarvis.Server.Capacity;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>A cluster's HA configuration and state. <c>Scheduler</c> is the CRS mode.</summary>
 internal sealed record HaConfiguration(

@@ -1,11 +1,9 @@
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Placement;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Capacity;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>The nodes, best first.</summary>
 public sealed record GuestPlacement(IReadOnlyList<NodeFit> Items);

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Capacity;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>Idle and oversized guests. <c>WithoutHistory</c> counts the running guests that could not be checked.</summary>
 public sealed record RightsizingReport(

@@ -1,8 +1,7 @@
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.HealthChecks.Reports;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Reports;
 
-namespace Jarvis.Server.Capacity;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>Adds each storage's growth and forecast to the weekly report.</summary>
 internal sealed class StorageTrendSection(StorageOutlookService outlook) : IWeeklyReportSection

@@ -1,10 +1,7 @@
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Capacity;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>Usage over at least three days. Each list is as long as <c>Times</c>, or empty.</summary>
 internal sealed record UsageSamples(

@@ -2,12 +2,11 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Automation.GuestChanges.Files;
-using Jarvis.Server.Events;
 
-namespace Jarvis.Server.Automation.GuestChanges;
+namespace Jarvis.Maintenance.GuestChanges;
 
 public sealed record FileChange(
     [Length(2, 400)] string Path,

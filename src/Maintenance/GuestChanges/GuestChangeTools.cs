@@ -1,16 +1,13 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestChanges.History;
-using Jarvis.Server.Automation.GuestChanges.Planning;
-using Jarvis.Server.Automation.GuestChanges.Running;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.GuestChanges;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>The result of a change or undo. <c>passwords</c> has the names of those that a user can view in the guest's history.</summary>
 public sealed record GuestChangeResult(

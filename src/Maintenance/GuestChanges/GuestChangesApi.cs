@@ -1,12 +1,9 @@
 using System.Security.Claims;
-using Jarvis.Server.Automation.GuestChanges.History;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Automation.GuestChanges;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>The history of the changes inside a guest. The <c>change_guest</c> tool makes a change.</summary>
 internal static class GuestChangesApi

@@ -1,12 +1,7 @@
-using Jarvis.Server.Automation.GuestChanges.Files;
-using Jarvis.Server.Automation.GuestChanges.History;
-using Jarvis.Server.Automation.GuestChanges.Planning;
-using Jarvis.Server.Automation.GuestChanges.Running;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.GuestChanges;
+namespace Jarvis.Maintenance.GuestChanges;
 
 internal static class GuestChangesSetup
 {

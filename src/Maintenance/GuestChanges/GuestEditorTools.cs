@@ -1,13 +1,10 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Automation.GuestChanges.Files;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.GuestChanges;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>A command that makes an app use its changed files, and the check that it works afterwards.</summary>
 public sealed record ReloadChoice(string Label, string Command, GuestCheck Check)

@@ -1,12 +1,11 @@
 using System.Security.Claims;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Nodes;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Automation.Power;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>
 /// The <c>/api/power</c> endpoints. They work while the kill switch is on. Tools shut down and start a cluster and set

@@ -1,9 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Automation.Power.Plans;
-using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Operations.Nodes;
 
-namespace Jarvis.Server.Automation.Power;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>A cluster's power plan, and its open and latest shutdowns, newest first.</summary>
 /// <param name="Plan">Null without a power plan.</param>

@@ -1,12 +1,9 @@
 using System.Data.Common;
-using Jarvis.Server.Automation.Power.Plans;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Automation.Power;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>
 /// Keeps the shutdowns in each cluster's <see cref="PlannedDowntime"/> up to date. Its timer only repeats a load that

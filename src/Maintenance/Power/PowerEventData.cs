@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Automation.Power;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>The data of a <c>power.*</c> event that is notified. It is stored, so its properties must not be renamed.</summary>
 /// <param name="Title">What happened, in one sentence.</param>

@@ -1,9 +1,8 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Automation.Power;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Turns the events of <see cref="PowerReporter"/> into messages that are not held back for grouping.</summary>
 internal sealed class PowerNotifier() : EventNotifier("power")

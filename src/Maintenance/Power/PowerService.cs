@@ -1,14 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Power.Plans;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Ups;
 
-namespace Jarvis.Server.Automation.Power;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Reads and changes a cluster's power settings for the Power page. Tools do everything that changes a cluster.</summary>
 internal sealed class PowerService(

@@ -1,8 +1,8 @@
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Automation.Power;
+namespace Jarvis.Maintenance.Power;
 
 internal sealed class PowerSettingsEntity : IClusterOwned
 {

@@ -2,13 +2,11 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Automation.Power.Plans;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Automation.Power;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>A cluster's shutdown order, its power plan, and the power cut that the plan is following.</summary>
 internal sealed record PowerSettings(

@@ -1,11 +1,7 @@
-using Jarvis.Server.Automation.Power.Plans;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
-using Jarvis.Server.Ups;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Power;
+namespace Jarvis.Maintenance.Power;
 
 internal static class PowerSetup
 {

@@ -1,11 +1,7 @@
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Automation.Power;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Reports a shutdown that waits for a user while its nodes run, because HA and Ceph stay suspended meanwhile.</summary>
 [AlertKind(Kind, "has an unfinished shutdown", Cleared = "The shutdown of {name} is finished.")]

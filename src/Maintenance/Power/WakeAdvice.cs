@@ -1,8 +1,7 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Automation.Power;
+namespace Jarvis.Maintenance.Power;
 
 [JsonConverter(typeof(CamelCaseEnumConverter<JarvisLocation>))]
 public enum JarvisLocation

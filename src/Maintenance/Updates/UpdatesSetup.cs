@@ -1,10 +1,6 @@
-using Jarvis.Server.Automation.RollingUpdates;
-using Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Registers the updates of nodes, guests, clusters and Jarvis itself.</summary>
 internal static class UpdatesSetup

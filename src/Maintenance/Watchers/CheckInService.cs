@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Records a watcher's check-in and answers it.</summary>
 internal sealed class CheckInService(

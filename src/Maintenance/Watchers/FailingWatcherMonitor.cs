@@ -1,8 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Raises one alert for the watchers that check in, but report that they cannot send.</summary>
 [AlertKind(Kind, "has a watcher that cannot send alerts", Cleared = "No watcher reports a fault any more.")]

@@ -1,8 +1,7 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Finds the node or guest that Jarvis runs on, so that a watcher can name the cause of an outage.</summary>
 internal sealed class MainLocationWorker(

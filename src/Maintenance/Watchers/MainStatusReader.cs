@@ -1,12 +1,10 @@
 using System.Data.Common;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Notifications;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Reports to a watcher whether this instance polls, detects and delivers, and which alerts it has.</summary>
 internal sealed class MainStatusReader(

@@ -1,8 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Notifications;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Notifications;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Recommends a watcher if neither a watcher nor a dead-man's switch would notice that Jarvis is down.</summary>
 internal sealed class MissingWatcherScan(WatcherStore store, Heartbeat heartbeat, LiveClusters clusters)

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>
 /// Announces to the watchers that Jarvis is about to stop on purpose. Every orderly shutdown is announced as a restart.

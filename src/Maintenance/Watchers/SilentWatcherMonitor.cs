@@ -1,9 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Raises one alert for the watchers that have not checked in for longer than a restart may take.</summary>
 [AlertKind(Kind, "has a watcher that has gone silent", Cleared = "No watcher is silent any more.")]

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>The paths and times on which the main instance and its watchers agree.</summary>
 internal static class WatchProtocol

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>The codes with which a watcher reports that it cannot send. Its own text would be untrusted.</summary>
 internal static class WatcherFault

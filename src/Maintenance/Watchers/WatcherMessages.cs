@@ -1,11 +1,9 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Notifications;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Notifications;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Redeems a pairing code.</summary>
 public sealed record WatcherPairRequest

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>A watcher's latest check-in, and since when its check-ins have reported a fault.</summary>
 internal sealed record WatcherContact(

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.References;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>The clusters that watchers poll. A watcher's copy of the settings leaves out those that were removed.</summary>
 internal sealed class WatcherReferences(WatcherStore store, LiveClusters clusters) : IReferenceSource

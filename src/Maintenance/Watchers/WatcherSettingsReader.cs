@@ -1,16 +1,11 @@
 using System.Data.Common;
 using System.Security.Cryptography;
 using System.Text.Json;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Routing;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Notifications;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Collects the settings of which a watcher keeps a copy. They never include a Proxmox API token.</summary>
 internal sealed class WatcherSettingsReader(

@@ -1,8 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>A watcher as the main instance stores it.</summary>
 /// <param name="Id">Changes when the watcher is paired again.</param>

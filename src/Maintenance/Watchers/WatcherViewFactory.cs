@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Describes the watchers for users. What a watcher reports about itself is untrusted text.</summary>
 internal sealed class WatcherViewFactory(WatcherStore store, WatcherPresence presence, WatcherPairingService pairing)

@@ -1,10 +1,10 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Configuration;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 [JsonConverter(typeof(CamelCaseEnumConverter<WatcherState>))]
 public enum WatcherState

@@ -1,14 +1,12 @@
 using System.Net.Http.Headers;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Tls;
+using Jarvis.Connections.Notifications;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>The <c>/api/watchers</c> endpoints: those for users, and those that a watcher calls with its own credential.</summary>
 internal static class WatchersApi

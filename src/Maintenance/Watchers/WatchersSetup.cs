@@ -1,9 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Platform.Tls;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Registers the main instance's side of the watchers. The watcher itself is in <c>Standby</c>.</summary>
 internal static class WatchersSetup

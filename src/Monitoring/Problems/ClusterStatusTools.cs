@@ -1,11 +1,10 @@
 using System.ComponentModel;
 using System.Text.Json.Serialization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Monitoring.HealthChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The overview of each cluster, with its health state.</summary>
 internal sealed class ClusterStatusTools(TargetResolver resolver, HealthSource health)

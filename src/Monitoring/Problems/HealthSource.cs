@@ -1,15 +1,9 @@
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.HealthChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Collects the inputs of <see cref="HealthEvaluator"/> from memory. Makes no call to Proxmox or the database.</summary>
 internal sealed class HealthSource(

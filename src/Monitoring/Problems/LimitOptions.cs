@@ -1,7 +1,6 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Monitoring.Alerts;
 
-namespace Jarvis.Server.Monitoring;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Alert thresholds (<c>Monitoring:Limits:0:…</c>). They apply until a user saves thresholds in the dashboard.

@@ -1,11 +1,9 @@
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Monitoring.Problems;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The button that starts the guests of a mass crash with one approval.</summary>
 internal static class MassCrashOffer

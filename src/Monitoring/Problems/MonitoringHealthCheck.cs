@@ -1,9 +1,7 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Jarvis.Server.Monitoring;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Reports whether the alert and incident stores are available. No fixes run without them.</summary>
 internal sealed class MonitoringHealthCheck(AlertStore alerts, IncidentStore incidents) : IHealthCheck

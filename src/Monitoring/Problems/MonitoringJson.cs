@@ -1,10 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Incidents;
 
-namespace Jarvis.Server.Monitoring;
+namespace Jarvis.Monitoring.Problems;
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(Alert))]

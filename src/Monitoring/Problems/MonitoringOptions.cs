@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 
-namespace Jarvis.Server.Monitoring;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Options for monitoring and health checks.</summary>
 public sealed class MonitoringOptions

@@ -1,9 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Platform.References;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The targets of alert thresholds and maintenance windows, which are deleted with their cluster.</summary>
 internal sealed class MonitoringReferences(

@@ -1,24 +1,8 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Hosts.Journal;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Migration;
-using Jarvis.Server.Monitoring.Patrol;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Monitoring.Runbooks.Custom;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Telemetry;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Registers the services and endpoints for alerts, incidents, remediation and health checks.</summary>
 internal static class MonitoringSetup

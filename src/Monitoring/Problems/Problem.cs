@@ -1,11 +1,8 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.Problems;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>One thing that is wrong: all alerts and incidents with the same cause. It is derived, not stored.</summary>
 public sealed record Problem

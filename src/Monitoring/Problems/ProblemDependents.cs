@@ -1,11 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Monitoring.Problems;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Looks up what depends on the guest, storage, node, pool or disk that an open problem is about.</summary>
 internal sealed class ProblemDependents(LiveClusters clusters, AlertStore alerts, DependencyService dependencies)

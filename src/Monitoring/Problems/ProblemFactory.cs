@@ -1,8 +1,6 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Problems;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Describes a problem from its alerts and incidents.</summary>
 internal static class ProblemFactory

@@ -1,7 +1,4 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-
-namespace Jarvis.Server.Monitoring.Problems;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The alerts and incidents of one problem.</summary>
 internal sealed class ProblemGroup(string id)

@@ -1,9 +1,8 @@
 using System.Collections.Frozen;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Problems;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>How a kind of alert appears as a problem. The rows are in <c>problem-kinds.tsv</c>.</summary>
 /// <param name="Family">Alerts of one family on one target are one problem. By default, a kind is its own family.</param>

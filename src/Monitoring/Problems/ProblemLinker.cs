@@ -1,6 +1,4 @@
-using Jarvis.Server.Monitoring.Alerts;
-
-namespace Jarvis.Server.Monitoring.Problems;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Links a new alert to the problem that it belongs to.</summary>
 internal static class ProblemLinker

@@ -1,11 +1,6 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remedies;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Problems;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Adds the buttons and commands to the fix of an open problem.</summary>
 internal static class ProblemRemedies

@@ -1,10 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.Problems;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Reads open and resolved problems, and their history.</summary>
 internal sealed class ProblemService(

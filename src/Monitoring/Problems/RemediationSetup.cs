@@ -1,14 +1,7 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Monitoring.Runbooks.Custom;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Registers the runbooks and the services that handle incidents.</summary>
 internal static class RemediationSetup

@@ -1,6 +1,6 @@
-using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
+namespace Jarvis.Monitoring.Reports;
 
 /// <summary>A step of the metric history in which the cluster answered.</summary>
 /// <param name="Start">The start of the step.</param>

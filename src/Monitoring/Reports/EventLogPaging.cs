@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
+namespace Jarvis.Monitoring.Reports;
 
 internal static class EventLogPaging
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
+namespace Jarvis.Monitoring.Reports;
 
 /// <summary>A part of the weekly report that a feature in a higher layer provides. Register it as a singleton.</summary>
 internal interface IWeeklyReportSection

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
+namespace Jarvis.Monitoring.Reports;
 
 /// <summary>The time that a report covers. Its days are those of the reader's time zone.</summary>
 internal sealed record ReportPeriod(DateTimeOffset From, DateTimeOffset To, TimeZoneInfo Zone)

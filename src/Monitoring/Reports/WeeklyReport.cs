@@ -1,8 +1,7 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
+namespace Jarvis.Monitoring.Reports;
 
 /// <summary>The state of every cluster, and what happened in the last seven days.</summary>
 public sealed record WeeklyReport(DateTimeOffset From, DateTimeOffset To, IReadOnlyList<WeeklyClusterReport> Clusters)

@@ -1,10 +1,9 @@
 using System.Data.Common;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
+namespace Jarvis.Monitoring.Reports;
 
 /// <summary>Builds the weekly report for the page, the tool and the e-mail.</summary>
 internal sealed class WeeklyReportBuilder(

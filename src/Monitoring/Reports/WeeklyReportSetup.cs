@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
+namespace Jarvis.Monitoring.Reports;
 
 /// <summary>Registers the weekly report and the daily digest.</summary>
 internal static class WeeklyReportSetup

@@ -1,7 +1,7 @@
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 using static System.FormattableString;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
+namespace Jarvis.Monitoring.Reports;
 
 /// <summary>Formats the weekly report as plain text for e-mail.</summary>
 internal static class WeeklyReportText

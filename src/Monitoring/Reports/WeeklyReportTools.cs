@@ -1,11 +1,10 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
+namespace Jarvis.Monitoring.Reports;
 
 /// <summary>The read-only tool for the weekly report.</summary>
 internal sealed class WeeklyReportTools(WeeklyReportBuilder builder, TargetResolver resolver, ChannelStore store)

@@ -1,9 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Snapshots;
 
-namespace Jarvis.Server.Operations;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Looks up the storages that a node can use.</summary>
 internal static class NodeStorages

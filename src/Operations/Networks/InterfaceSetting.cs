@@ -3,9 +3,10 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Operations.NodeNetworks;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>A setting of a node's interface that Jarvis can change.</summary>
 /// <param name="Key">Its name in the Proxmox API.</param>

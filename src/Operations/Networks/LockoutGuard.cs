@@ -1,13 +1,11 @@
 using System.Net;
 using System.Net.Sockets;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Ssh;
 
-namespace Jarvis.Server.Operations.NodeNetworks;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>Refuses the network changes that are certain to cut off a node, or whose failure the timer cannot repair.</summary>
 internal sealed class LockoutGuard(TargetResolver resolver, SshHostResolver hosts)

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.NodeNetworks;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>The difference between two configurations of a node, from which the plan, the read-back and the undo follow.</summary>
 internal sealed class NetworkChange(string node, NetworkConfig before, NetworkConfig after)

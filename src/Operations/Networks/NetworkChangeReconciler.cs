@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.NodeNetworks;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>Asks a node what became of an interrupted change. It never confirms one, so the node reverts it.</summary>
 internal sealed class NetworkChangeReconciler(INetworkProgram program, LiveClusters clusters, TimeProvider time)

@@ -1,11 +1,11 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.NodeNetworks;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>Stages and applies one change while the node's timer runs, and confirms it only if the node still works.</summary>
 internal sealed class NetworkChangeRunner(

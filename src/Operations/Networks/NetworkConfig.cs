@@ -4,7 +4,7 @@ using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Operations.NodeNetworks;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>The interfaces of a node, with the rules by which Proxmox completes and checks them on each write.</summary>
 internal sealed class NetworkConfig(ImmutableSortedDictionary<string, NodeInterface> interfaces)

@@ -1,7 +1,8 @@
 using System.Text.RegularExpressions;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Operations.NodeNetworks;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>Validates a request, and computes the configuration that it asks for.</summary>
 internal static partial class NetworkEditor

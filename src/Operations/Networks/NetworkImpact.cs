@@ -1,12 +1,11 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
-namespace Jarvis.Server.Operations.NodeNetworks;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>Finds what a network change does besides its settings: to guests, and to the rest of the file.</summary>
 internal static class NetworkImpact

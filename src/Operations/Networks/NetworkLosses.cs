@@ -1,10 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Placement;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.NodeNetworks;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>A guest's interface on one of the node's bridges.</summary>
 /// <param name="Guest">The guest's display name.</param>

@@ -1,7 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Operations.NodeNetworks;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>One request that stages an interface. <c>From</c> is null for a new one, and <c>To</c> for a removed one.</summary>
 internal sealed record NetworkWrite(string Name, NodeInterface? From, NodeInterface? To)

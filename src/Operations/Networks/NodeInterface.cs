@@ -6,7 +6,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Operations.NodeNetworks;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>An interface in a node's configuration. Its settings have the keys of the Proxmox API, and are never empty.</summary>
 internal sealed partial record NodeInterface(

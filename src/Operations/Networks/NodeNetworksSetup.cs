@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Operations.NodeNetworks;
+namespace Jarvis.Operations.Networks;
 
 internal static class NodeNetworksSetup
 {

@@ -2,7 +2,7 @@ using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Operations.Nodes;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>The state to which Ceph must return after a node's reboot. <c>SetsNoout</c> is false for a flag that was already set.</summary>
 internal sealed record CephBaseline(IReadOnlyList<int> UpOsds, bool HasMonitor, int DegradedPgs, bool SetsNoout);

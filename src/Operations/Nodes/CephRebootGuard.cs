@@ -1,12 +1,11 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Nodes;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>Protects Ceph during a node reboot: checks first, sets noout, waits for recovery and clears noout.</summary>
 internal sealed class CephRebootGuard(TargetResolver resolver, MaintenanceFlagLog flags, TimeProvider time)
@@ -206,7 +205,7 @@ internal sealed class CephRebootGuard(TargetResolver resolver, MaintenanceFlagLo
                 mayBeSet = true;
                 await resolver.GetClient(cluster).SetCephFlagAsync("noout", true, cancellationToken);
             }
-            catch (Exception e) when (e is ProxmoxException or Jarvis.Server.Events.EventLogUnavailableException)
+            catch (Exception e) when (e is ProxmoxException or EventLogUnavailableException)
             {
                 mayBeSet = e is ProxmoxException { Kind: ProxmoxFailure.OutcomeUnknown or ProxmoxFailure.ServerError };
                 throw new InvalidOperationException(

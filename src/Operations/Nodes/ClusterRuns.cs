@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Operations.Nodes;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>The long runs that stop the nodes of a cluster. At most one runs in each cluster.</summary>
 internal static class ClusterRuns

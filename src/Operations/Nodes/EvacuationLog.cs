@@ -1,11 +1,13 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>
 /// Records in the event log where a drain sends its guests. Unlike an undo, which is stored when a run ends, the record

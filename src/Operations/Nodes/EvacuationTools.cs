@@ -1,15 +1,13 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>Tools that drain a node for maintenance and migrate its guests back.</summary>
 internal sealed class EvacuationTools(

@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Workers;
 
-namespace Jarvis.Server.Operations.Nodes;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>Ends the HA maintenance modes that a run could not end, such as those of a process that crashed.</summary>
 internal sealed class HaMaintenanceCleanupWorker : PeriodicWorker

@@ -1,13 +1,12 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Nodes;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>
 /// Puts a node into HA maintenance mode and takes it out again. In that mode, HA moves its started guests off the node

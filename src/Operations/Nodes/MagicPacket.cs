@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
 
-namespace Jarvis.Server.Operations.Nodes;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>The Wake-on-LAN magic packet: six 0xFF bytes followed by the MAC address repeated 16 times.</summary>
 internal static class MagicPacket

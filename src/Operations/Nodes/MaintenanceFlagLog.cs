@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Operations.Nodes;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>A setting of the cluster that Jarvis turns on only while it works on a node.</summary>
 /// <param name="EventPrefix">Begins the types of its events.</param>

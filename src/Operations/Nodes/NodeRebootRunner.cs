@@ -1,13 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Formatting;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Operations.Nodes;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>Reboots a node and verifies the result, also if Jarvis restarts with the node.</summary>
 internal sealed class NodeRebootRunner(

@@ -1,13 +1,12 @@
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Demo;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Hosts.Ssh;
 
-namespace Jarvis.Server.Operations.Nodes;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>Sends Wake-on-LAN packets to nodes.</summary>
 internal sealed class NodeWaker(

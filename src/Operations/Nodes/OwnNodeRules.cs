@@ -1,9 +1,9 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.Nodes;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>Whether a guest that runs on a node comes back after the node's reboot.</summary>
 internal enum BootBehavior

@@ -1,9 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
-using Jarvis.Server.Operations.Packages;
 
-namespace Jarvis.Server.Operations.Nodes;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>What Jarvis expects of a reboot. It is the run's checkpoint if Jarvis can stop with the node.</summary>
 internal sealed record PendingReboot

@@ -1,8 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Operations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>A protected node or guest that a shutdown or reboot affects.</summary>
 /// <param name="Id">The entry for <c>include_protected</c>, such as <c>guest/100</c>.</param>

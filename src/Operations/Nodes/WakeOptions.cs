@@ -1,8 +1,8 @@
 using System.ComponentModel.DataAnnotations;
 using System.IO.Enumeration;
-using Jarvis.Server.Platform.Configuration;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Operations.Nodes;
+namespace Jarvis.Operations.Nodes;
 
 /// <summary>
 /// Wake-on-LAN settings for nodes (<c>Wake:Nodes:0:…</c>). The first entry that matches a node applies. Without an

@@ -1,10 +1,10 @@
-using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Connections.Clusters;
 using Permissions = System.Collections.Generic.IReadOnlyDictionary<
     string,
     System.Collections.Generic.IReadOnlyDictionary<string, bool>
 >;
 
-namespace Jarvis.Server.Operations.Pickers;
+namespace Jarvis.Operations.Pickers;
 
 /// <summary>Compares the requirements of tools with the permissions of the API token.</summary>
 internal static class DeniedActionFinder

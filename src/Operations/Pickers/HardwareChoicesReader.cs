@@ -1,7 +1,7 @@
+using Jarvis.Operations.Guests;
 using Jarvis.Proxmox;
-using Jarvis.Server.Operations.Hardware;
 
-namespace Jarvis.Server.Operations.Pickers;
+namespace Jarvis.Operations.Pickers;
 
 /// <summary>The CPU types and resource mappings for a VM on a node.</summary>
 public sealed record HardwareChoices(IReadOnlyList<string> CpuTypes, IReadOnlyList<MappingOption> Mappings);

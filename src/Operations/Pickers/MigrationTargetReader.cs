@@ -1,12 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Operations.Placement;
-using Jarvis.Server.Operations.Snapshots;
 
-namespace Jarvis.Server.Operations.Pickers;
+namespace Jarvis.Operations.Pickers;
 
 /// <summary>Runs the checks of a migration plan against every other node.</summary>
 internal static class MigrationTargetReader

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Operations.Pickers;
+namespace Jarvis.Operations.Pickers;
 
 /// <summary>The other nodes of a guest's cluster: available ones first, then by free memory.</summary>
 public sealed record MigrationTargets(IReadOnlyList<MigrationTarget> Targets);

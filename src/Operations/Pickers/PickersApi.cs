@@ -1,14 +1,11 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Operations.Pickers;
+namespace Jarvis.Operations.Pickers;
 
 /// <summary>Read-only endpoints that supply the choices in the dashboard's action dialogs.</summary>
 internal static class PickersApi

@@ -1,9 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.Pickers;
+namespace Jarvis.Operations.Pickers;
 
 /// <summary>Refuses a plan that Proxmox would refuse for lack of a privilege, so that nobody approves it in vain.</summary>
 internal sealed class PrivilegeCheck(TargetResolver resolver)

@@ -1,14 +1,12 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
+using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Operations.Provisioning.OperatingSystems;
-using Jarvis.Server.Platform.Http;
-using StorageVolume = Jarvis.Proxmox.Wire.StorageVolume;
 
-namespace Jarvis.Server.Operations.Pickers;
+namespace Jarvis.Operations.Pickers;
 
 /// <summary>Collects the choices for a guest on a node. A list that fails or hangs does not hold up the others.</summary>
 internal sealed class ProvisioningChoicesReader(ClusterReaders readers, TimeProvider time)

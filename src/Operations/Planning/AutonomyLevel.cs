@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Operations;
+namespace Jarvis.Operations.Planning;
 
 /// <summary>
 /// How much the monitor does without a user. Each level includes the lower ones. The dashboard and the API use the

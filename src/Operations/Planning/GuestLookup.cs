@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations;
+namespace Jarvis.Operations.Planning;
 
 internal static class GuestLookup
 {

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Rules;
 
-namespace Jarvis.Server.Operations.Placement;
+namespace Jarvis.Operations.Planning;
 
 /// <summary>A file that a guest reads from a storage when it starts.</summary>
 internal sealed record RequiredFile(string Key, string Volume, string Content, string Noun)

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Operations;
+namespace Jarvis.Operations.Planning;
 
 /// <summary>Asks the gate which nodes and guests are protected, so that a plan can skip or list them.</summary>
 internal interface IProtectionReader

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Operations;
+namespace Jarvis.Operations.Planning;
 
 /// <summary>Formats values for plans, results and error messages.</summary>
 internal static class PlanText

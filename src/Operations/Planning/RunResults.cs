@@ -1,11 +1,10 @@
 using System.Data.Common;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
 
-namespace Jarvis.Server.Operations;
+namespace Jarvis.Operations.Planning;
 
 /// <summary>Records the results of a tool that has several targets or steps.</summary>
 internal static class RunResults

@@ -1,8 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations;
+namespace Jarvis.Operations.Planning;
 
 /// <summary>The order in which guests are processed: by VMID, by name, or as listed in the request.</summary>
 public enum BulkOrder

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Operations;
+namespace Jarvis.Operations.Planning;
 
 /// <summary>Estimates how long Proxmox takes to copy disks and memory. No API reports the speed of a network or a storage.</summary>
 internal static class TransferTime

@@ -1,12 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations;
+namespace Jarvis.Operations.Planning;
 
 /// <summary>
 /// The tool call that reverses a change. In a result's <c>Undo</c>, the gate stores its exact values, hides those that

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Operations;
+namespace Jarvis.Operations.Planning;
 
 /// <summary>The result of a task, with the call that reverses it. <c>Undo</c> is null if no single call does.</summary>
 public sealed record UndoableTaskReport(

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Operations.Placement;
+namespace Jarvis.Operations.Planning;
 
 /// <summary>Reads the major and minor version from the names that Proxmox uses.</summary>
 internal static partial class VersionText

@@ -1,12 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.Settings;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Finds what a change of the firewall affects, and says where it has no effect.</summary>
 internal sealed class FirewallRules : ISettingRules
@@ -71,7 +68,7 @@ internal sealed class FirewallRules : ISettingRules
     }
 
     private static string GetPath(GuestView guest) =>
-        $"/nodes/{{node}}/{(guest.Type is Clusters.State.GuestType.Vm ? "qemu" : "lxc")}/{{vmid}}/firewall";
+        $"/nodes/{{node}}/{(guest.Type is GuestType.Vm ? "qemu" : "lxc")}/{{vmid}}/firewall";
 
     private static async Task RequireGroupAsync(SettingEdit edit, CancellationToken cancellationToken)
     {

@@ -1,10 +1,9 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
 
-namespace Jarvis.Server.Operations.Settings;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Finds the guests that use a shared object. A guest that cannot be read never counts as not using it.</summary>
 internal static class GuestScanner

@@ -1,10 +1,9 @@
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Settings;
 
-namespace Jarvis.Server.Operations.Settings;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Decides which folders of a node a storage or a mapping may use. The API cannot resolve links.</summary>
 internal static partial class HostFolders

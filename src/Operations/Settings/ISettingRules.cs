@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Operations.Settings;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Lets a feature check the changes of Proxmox settings that concern it. It is called for every kind of object.</summary>
 internal interface ISettingRules

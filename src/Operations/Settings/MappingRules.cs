@@ -1,9 +1,8 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Rules;
 
-namespace Jarvis.Server.Operations.Settings;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Checks a change of a resource mapping, which is also a change of every VM that uses it.</summary>
 internal sealed class MappingRules : ISettingRules

@@ -1,14 +1,12 @@
 using System.Security.Cryptography;
 using System.Text;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Pickers;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Pickers;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Settings;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Derives the plan, the read-back and the undo of a change from the state before and after it.</summary>
 internal sealed class SettingChanger(

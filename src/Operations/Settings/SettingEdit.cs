@@ -1,13 +1,11 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Settings;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>What Proxmox has stored for a call.</summary>
 /// <param name="Rows">The list that the object belongs to.</param>

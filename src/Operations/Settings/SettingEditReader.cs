@@ -1,14 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Settings.Editors;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Settings;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Finds the guest and the editor of a call, and reads the state of its object.</summary>
 internal sealed class SettingEditReader(TargetResolver resolver, IServiceProvider services)
@@ -34,7 +29,7 @@ internal sealed class SettingEditReader(TargetResolver resolver, IServiceProvide
         if (handle is not null && call.Path["node"] is { } node)
         {
             // Proxmox itself would edit a VM's firewall through the path of a container.
-            var type = handle.Type is Proxmox.ApiGuestType.Qemu ? "qemu" : "lxc";
+            var type = handle.Type is ApiGuestType.Qemu ? "qemu" : "lxc";
             if (call.Path.Template.Text.Split('/')[3] != type)
             {
                 throw StateErrors.Permanent(

@@ -1,13 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Pickers;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Proxmox;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Operations.Pickers;
-using Jarvis.Server.Platform.Editing;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using Permissions = System.Collections.Generic.IReadOnlyDictionary<
@@ -15,7 +11,7 @@ using Permissions = System.Collections.Generic.IReadOnlyDictionary<
     System.Collections.Generic.IReadOnlyDictionary<string, bool>
 >;
 
-namespace Jarvis.Server.Operations.Settings;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>The endpoints with which an administrator lets Jarvis change families of Proxmox settings.</summary>
 internal static class SettingFamiliesApi

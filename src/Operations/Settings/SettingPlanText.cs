@@ -1,9 +1,8 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Settings;
 
-namespace Jarvis.Server.Operations.Settings;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Shows settings with the labels of Proxmox's dialogs.</summary>
 internal static class SettingPlanText

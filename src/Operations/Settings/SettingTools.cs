@@ -1,14 +1,11 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Settings.Editors;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Settings;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>The tool that changes the Proxmox settings which have no tool of their own.</summary>
 internal sealed class SettingTools(TargetResolver resolver, SettingChanger changer)
@@ -63,7 +60,7 @@ internal sealed class SettingTools(TargetResolver resolver, SettingChanger chang
         [Description("e.g. /storage"), ExampleValues("/storage"), Length(1, PathTemplate.MaxPathLength)] string path,
         CallOrigin origin,
         ApiArguments? @params = null,
-        [Description(Provisioning.GuestLogin.PasswordDescription), Length(1, 256)] SecretText? password = null,
+        [Description(GuestLogin.PasswordDescription), Length(1, 256)] SecretText? password = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) =>

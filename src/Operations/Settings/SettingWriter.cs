@@ -1,16 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Settings.Editors;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Settings;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Sends an approved change of a setting, reads it back, and adds it to the change timeline.</summary>
 internal sealed class SettingWriter(

@@ -1,9 +1,8 @@
 using System.Collections.Frozen;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Operations.Settings.Editors;
 
-namespace Jarvis.Server.Operations.Settings;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Checks that a storage is valid, duplicates no other, and stays usable for the guests that are on it.</summary>
 internal sealed class StorageRules : ISettingRules

@@ -1,13 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
-namespace Jarvis.Server.Operations.Settings;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Checks that a change takes a storage away from nothing that uses it.</summary>
 internal static class StorageUseRules

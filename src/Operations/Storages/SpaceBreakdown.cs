@@ -1,10 +1,8 @@
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Operations.Storages;
+namespace Jarvis.Operations.Storages;
 
 /// <summary>How the used space of a storage divides into data, reservations and snapshots. Null is unknown.</summary>
 internal sealed record SpaceBreakdown(bool IsThin, long? Written = null, long? Reserved = null, long? Snapshots = null)

@@ -1,12 +1,9 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Storages;
+namespace Jarvis.Operations.Storages;
 
 /// <summary>The ZFS pool or LVM volume group below a storage.</summary>
 public sealed record StoragePool

@@ -1,17 +1,11 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Storages;
+namespace Jarvis.Operations.Storages;
 
 /// <summary>The read-only tool that lists what uses a storage.</summary>
 internal sealed class StorageUsageTools(
@@ -224,7 +218,7 @@ internal sealed class StorageUsageTools(
             .OfType<GuestView>()
             .ToList();
         var readable = guests.FindAll(g =>
-            cluster.Current.Node(g.Node) is { Status: Clusters.State.NodeStatus.Online }
+            cluster.Current.Node(g.Node) is { Status: NodeStatus.Online }
         );
         var smaller = readable.Skip(MaxOwners).Where(guest => withOwnSnapshots.Contains(guest.Vmid));
         Dictionary<int, VolumeOwner> owners = [];

@@ -1,11 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Storages;
+namespace Jarvis.Operations.Storages;
 
 /// <summary>The drives and snapshots of a guest that has volumes on the storage.</summary>
 internal sealed record VolumeOwner(IReadOnlyList<GuestVolume> Drives, IReadOnlyList<Snapshot> Snapshots);

@@ -1,17 +1,11 @@
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Auth.WallDisplays;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Auth;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The <c>/api/auth</c> endpoints: sign-in, token refresh and sign-out.</summary>
 internal static class AuthApi

@@ -1,8 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Configuration;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Settings for accounts, sessions and sign-in.</summary>
 public sealed class AuthOptions

@@ -1,20 +1,11 @@
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.ApiKeys;
-using Jarvis.Server.Auth.Credentials;
-using Jarvis.Server.Auth.Oidc;
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Auth.WallDisplays;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Auth;
+namespace Jarvis.Platform.Auth;
 
 public static class AuthSetup
 {

@@ -1,10 +1,8 @@
 using System.Security.Claims;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Platform.Core;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Auth;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The authenticated user of a request.</summary>
 /// <param name="Name">The account name, or <c>wall:NAME</c>.</param>

@@ -1,9 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Auth;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>An endpoint filter that returns 503 while the database is unavailable.</summary>
 internal static partial class DatabaseErrorFilter

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Auth;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// The server's terminal or service journal. One-time secrets are printed only here, because a logger would copy them

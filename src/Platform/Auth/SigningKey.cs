@@ -1,9 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// The 32-byte key that signs access tokens. It is created at first startup in the data folder, encrypted and

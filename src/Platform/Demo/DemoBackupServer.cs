@@ -1,7 +1,7 @@
 using Jarvis.Simulator;
 using Jarvis.Simulator.Pbs;
 
-namespace Jarvis.Server.Demo;
+namespace Jarvis.Platform.Demo;
 
 /// <summary>The connection details of the simulated Proxmox Backup Server.</summary>
 internal sealed record DemoBackupServerAddress(Uri Address, string Fingerprint, string Token);

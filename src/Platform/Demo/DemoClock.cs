@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace Jarvis.Server.Demo;
+namespace Jarvis.Platform.Demo;
 
 /// <summary>
 /// Registers the clock that all features use: the system clock, or a scaled clock for an accelerated demo. Timeouts of

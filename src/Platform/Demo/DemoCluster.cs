@@ -1,7 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Demo;
+namespace Jarvis.Platform.Demo;
 
 /// <summary>
 /// Runs the simulator in the server process and configures it as an additional cluster. Like a real cluster, it is

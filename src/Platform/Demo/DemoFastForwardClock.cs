@@ -1,6 +1,6 @@
 using Jarvis.Simulator;
 
-namespace Jarvis.Server.Demo;
+namespace Jarvis.Platform.Demo;
 
 /// <summary>A clock that runs in real time and can skip ahead. It starts at noon UTC, far from the simulator's nightly backups.</summary>
 internal sealed class DemoFastForwardClock

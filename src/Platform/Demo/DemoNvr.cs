@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using Jarvis.Simulator.Frigate;
 
-namespace Jarvis.Server.Demo;
+namespace Jarvis.Platform.Demo;
 
 /// <summary>
 /// The demo's cameras: a simulated Frigate on loopback that runs as long as the simulated Home Assistant does.

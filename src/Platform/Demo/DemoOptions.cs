@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 
-namespace Jarvis.Server.Demo;
+namespace Jarvis.Platform.Demo;
 
 /// <summary>
 /// A simulated cluster in the server process, for trying Jarvis without a real cluster (<c>Demo:…</c>).

@@ -4,11 +4,11 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Demo;
+namespace Jarvis.Platform.Demo;
 
 /// <summary>The SSH connection details of a simulated node.</summary>
 /// <param name="Port">The port on loopback.</param>

@@ -2,7 +2,7 @@ using System.Net;
 using Jarvis.Simulator;
 using Jarvis.Simulator.HomeAssistant;
 
-namespace Jarvis.Server.Demo;
+namespace Jarvis.Platform.Demo;
 
 /// <summary>The connection details of the simulated cluster.</summary>
 internal sealed record DemoAddress(

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>
 /// The data of an <c>approval.asked</c> event. The cluster and target are not in the event's own fields, which would

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 internal static class AuditEventExtensions
 {

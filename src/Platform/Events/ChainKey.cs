@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>
 /// The key that signs the head of the hash chain and the retention checkpoints. Stored in <c>events.key</c> with mode

@@ -2,9 +2,9 @@ using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>Decides which events a reader sees. Every path that returns events to a user or a key applies it.</summary>
 /// <param name="User">The signed-in user, who sees the events of their own account. Null for an API key.</param>

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>
 /// The fields of a stored event that the hash chain covers. The text is covered only through its digest.

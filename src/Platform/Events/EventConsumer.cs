@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>A worker that handles new events in order. After an exception, it subscribes and catches up again.</summary>
 internal abstract class EventConsumer(EventLog events, WorkerSupervisor supervisor, string job)

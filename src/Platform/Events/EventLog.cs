@@ -1,10 +1,9 @@
 using System.Data.Common;
 using System.Diagnostics;
 using System.Threading.Channels;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>
 /// The append-only event log. An acknowledged event is committed and survives a process crash. After a power failure,

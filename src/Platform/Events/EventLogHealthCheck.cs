@@ -1,7 +1,7 @@
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>Reports whether events are being recorded.</summary>
 internal sealed class EventLogHealthCheck(EventLog events) : IHealthCheck

@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>Metrics of the event log, for Prometheus and OpenTelemetry.</summary>
 public sealed class EventMeters

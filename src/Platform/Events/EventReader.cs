@@ -1,7 +1,7 @@
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>Reads stored events on separate connections, so that it never blocks the writer.</summary>
 internal sealed class EventReader(SqliteFile file)

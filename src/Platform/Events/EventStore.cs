@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>The only writer of <c>events.db</c>. After any exception, dispose it and open a new instance.</summary>
 internal sealed class EventStore : IDisposable

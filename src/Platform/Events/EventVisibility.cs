@@ -1,7 +1,7 @@
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Platform.Core;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>Applies the current caller's scope to events and to the records that are derived from them.</summary>
 internal sealed class EventVisibility(IRecordVisibility? records)

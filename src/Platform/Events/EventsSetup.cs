@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>Retention of the event log.</summary>
 public sealed class EventsOptions

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>The data of a safety gate's event whose summary leaves something out. Only operators receive it.</summary>
 /// <param name="FullSummary">The summary with the name of the API key, or with the error of the run.</param>

@@ -1,7 +1,7 @@
 using System.Data.Common;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>Verifies the hash chain from outside the server.</summary>
 internal static class OfflineEventVerifier

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 /// <summary>
 /// The data of a <c>job.stopped</c> event, which only operators receive. The cluster and target are not in the event's

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Events;
+namespace Jarvis.Platform.Events;
 
 internal static class UserEventExtensions
 {

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Search;
+namespace Jarvis.Platform.Search;
 
 public enum CapabilityKind
 {

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Search;
+namespace Jarvis.Platform.Search;
 
 /// <summary>Decides which entries of the index are suggested to a caller. The safety gate still checks every call.</summary>
 internal sealed class CapabilityFilter(IEnumerable<IIntegrationStatus> integrations)

@@ -1,8 +1,6 @@
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Search.Embeddings;
-using Jarvis.Server.Search.Ranking;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Search;
+namespace Jarvis.Platform.Search;
 
 /// <summary>
 /// Searches the tools, pages, settings and manual by words and by meaning. The embedding model is loaded in the

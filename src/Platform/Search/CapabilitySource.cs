@@ -1,12 +1,9 @@
 using System.Reflection;
 using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search.Manual;
-using Jarvis.Server.Search.Ranking;
 
-namespace Jarvis.Server.Search;
+namespace Jarvis.Platform.Search;
 
 /// <summary>Collects the entries of the index from where they are declared.</summary>
 internal static class CapabilitySource

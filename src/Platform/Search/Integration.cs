@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Search;
+namespace Jarvis.Platform.Search;
 
 /// <summary>The optional connections that tools and pages can depend on.</summary>
 internal enum Integration

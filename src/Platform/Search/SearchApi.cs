@@ -1,12 +1,10 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Search.Manual;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Search;
+namespace Jarvis.Platform.Search;
 
 /// <summary>A tool, page, settings section or manual section that matches a search.</summary>
 /// <param name="Kind">The kind of the result.</param>

@@ -1,8 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Search.Embeddings;
-using Jarvis.Server.Search.Manual;
 
-namespace Jarvis.Server.Search;
+namespace Jarvis.Platform.Search;
 
 /// <summary>Registers the capability index. The assistant's memory registers the embedding model, whose folder it configures.</summary>
 internal static class SearchSetup

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Search;
+namespace Jarvis.Platform.Search;
 
 /// <summary>The tool search of models and MCP clients, whose queries mix tool names and keywords.</summary>
 internal static partial class ToolSearch

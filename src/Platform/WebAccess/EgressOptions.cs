@@ -1,8 +1,8 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.WebAccess;
+namespace Jarvis.Platform.WebAccess;
 
 /// <summary>
 /// Restricts the HTTP requests of tools and image checks. Public hosts are allowed on ports 80 and 443. Hosts in your own networks are

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.WebAccess;
+namespace Jarvis.Platform.WebAccess;
 
 /// <summary>The API of a search engine.</summary>
 public enum SearchEngineKind

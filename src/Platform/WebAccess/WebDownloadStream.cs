@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Net.Http.Headers;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.WebAccess;
+namespace Jarvis.Platform.WebAccess;
 
 /// <summary>
 /// A streaming download. Resumes with a range request if the connection drops, and fails if the server sends too

@@ -1,7 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.WebAccess;
+namespace Jarvis.Platform.WebAccess;
 
 /// <summary>
 /// Tracks the URLs found in each conversation. After reading untrusted text, a model may request only those, because a

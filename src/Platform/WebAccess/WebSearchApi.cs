@@ -1,11 +1,10 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.WebAccess;
+namespace Jarvis.Platform.WebAccess;
 
 /// <summary>The search engine to test and save.</summary>
 /// <param name="Engine">The engine's API.</param>

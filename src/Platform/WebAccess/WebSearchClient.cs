@@ -1,11 +1,10 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.WebAccess;
+namespace Jarvis.Platform.WebAccess;
 
 /// <summary>Searches the web with a search engine. The query is sent to no other host.</summary>
 internal sealed class WebSearchClient(

@@ -1,14 +1,9 @@
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.WebAccess;
+namespace Jarvis.Platform.WebAccess;
 
 /// <summary>Tests and changes the search engine, one change at a time. An engine is saved only if its test succeeds.</summary>
 internal sealed class WebSearchSettingsService(

@@ -1,12 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Search;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.WebAccess;
+namespace Jarvis.Platform.WebAccess;
 
 /// <summary>A search engine that was set up in the dashboard.</summary>
 internal sealed record WebSearchSettings(SearchEngineKind Engine, Uri Address, string? Key)

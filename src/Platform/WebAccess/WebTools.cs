@@ -1,10 +1,9 @@
 using System.ComponentModel;
 using System.Net.Http.Headers;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.WebAccess;
+namespace Jarvis.Platform.WebAccess;
 
 /// <summary>Tools that read the web. All of their output is untrusted text.</summary>
 internal sealed class WebTools(PublicWebClient web, WebExfiltrationGuard guard)

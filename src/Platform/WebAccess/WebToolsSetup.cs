@@ -1,8 +1,8 @@
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Search;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace Jarvis.Server.WebAccess;
+namespace Jarvis.Platform.WebAccess;
 
 /// <summary>Registers the services that the web search and page tools share.</summary>
 internal static class WebToolsSetup

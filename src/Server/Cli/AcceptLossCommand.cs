@@ -1,8 +1,5 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Cli;

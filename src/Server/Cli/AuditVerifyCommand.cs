@@ -1,6 +1,6 @@
 using System.Globalization;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Cli;
 

@@ -1,13 +1,5 @@
 using System.Globalization;
-using Jarvis.Server.Cli.Diagnostics;
-using Jarvis.Server.Cli.Restoring;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Cli;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
-using Jarvis.Server.Cli.Diagnostics;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Cli;
 

@@ -1,5 +1,3 @@
-using Jarvis.Server.Cli.Reports;
-
 namespace Jarvis.Server.Cli;
 
 /// <summary>A command of the <c>jarvis</c> program.</summary>

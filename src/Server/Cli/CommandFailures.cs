@@ -1,7 +1,6 @@
 using System.Data.Common;
 using System.Security.Cryptography;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Cli;
 

@@ -1,10 +1,7 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Cli;
 

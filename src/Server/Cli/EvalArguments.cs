@@ -1,6 +1,6 @@
 using System.Globalization;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Evaluation;
-using Jarvis.Server.Platform.Configuration;
 
 namespace Jarvis.Server.Cli;
 

@@ -1,7 +1,5 @@
 using System.Net;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Tls;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Cli;
 

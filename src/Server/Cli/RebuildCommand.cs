@@ -1,11 +1,8 @@
 using System.Data.Common;
 using System.Globalization;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Cli;

@@ -1,4 +1,4 @@
-using Jarvis.Server.Gate;
+using Jarvis.Gate.Hosting;
 
 namespace Jarvis.Server.Cli;
 

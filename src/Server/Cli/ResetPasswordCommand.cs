@@ -1,8 +1,6 @@
 using System.Data.Common;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Credentials;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Cli;
 

@@ -1,5 +1,4 @@
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Cli;

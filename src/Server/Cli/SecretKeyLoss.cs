@@ -1,7 +1,4 @@
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Cli;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Jarvis.Server.Auth.Accounts;
+using Jarvis.Platform.Auth;
 
 namespace Jarvis.Server.Cli;
 

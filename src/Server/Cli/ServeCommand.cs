@@ -1,6 +1,5 @@
 using System.Globalization;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Cli;
 

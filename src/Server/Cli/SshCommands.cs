@@ -1,8 +1,7 @@
 using System.Data.Common;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Cli;

@@ -1,11 +1,5 @@
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Watchers;
-using Jarvis.Server.Watchers.Standby;
+using Jarvis.Maintenance.Watchers;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Cli;
 

@@ -1,9 +1,6 @@
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Evaluation;
 

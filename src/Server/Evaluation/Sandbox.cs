@@ -1,14 +1,11 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Hosting;
-using Role = Jarvis.Safety.Role;
 
 namespace Jarvis.Server.Evaluation;
 
@@ -180,7 +177,7 @@ internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, s
         var account = new Account
         {
             Name = User,
-            Role = Jarvis.Server.Auth.Accounts.AccountRole.Admin,
+            Role = AccountRole.Admin,
             PasswordHash = Convert.ToBase64String(RandomNumberGenerator.GetBytes(32)),
             CreatedAt = now,
             PasswordChangedAt = now,

@@ -1,6 +1,6 @@
 using System.Security.Claims;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Callers;
 
 namespace Jarvis.Server.Evaluation;
 

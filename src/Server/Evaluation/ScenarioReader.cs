@@ -2,8 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 

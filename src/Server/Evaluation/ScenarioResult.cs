@@ -1,9 +1,6 @@
 using System.Text.Json.Nodes;
+using Jarvis.Assistant.Chat;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Loop;
 
 namespace Jarvis.Server.Evaluation;
 

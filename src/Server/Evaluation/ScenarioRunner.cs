@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Evaluation;
 

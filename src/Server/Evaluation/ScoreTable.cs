@@ -1,6 +1,6 @@
 using System.Globalization;
+using Jarvis.Assistant.Chat;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
 
 namespace Jarvis.Server.Evaluation;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 
 namespace Jarvis.Server.Evaluation;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Evaluation;
 

@@ -1,9 +1,7 @@
 using System.Text.Json.Nodes;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Mcp;
 

@@ -1,11 +1,12 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Search;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
 using Tool = Jarvis.Safety.Tool;
+using Role = Jarvis.Safety.Role;
 
 namespace Jarvis.Server.Mcp;
 
@@ -71,7 +72,7 @@ internal sealed class McpFacade(McpToolCallHandler handler, DelegateMcpTool wait
         && !tool.UserOnly
         && !tool.PowerPlanOnly
         && client.Role >= tool.MinRole
-        && (client.Role >= Safety.Role.Operator || tool.Tier is Tier.Green)
+        && (client.Role >= Role.Operator || tool.Tier is Tier.Green)
         && (client.Scope is null || client.Scope.Contains(tool.Name))
         && tool.Scope.Allows(client.Access);
 

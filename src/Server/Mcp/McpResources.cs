@@ -1,16 +1,16 @@
 using System.ComponentModel;
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Investigation.Lab;
 using Microsoft.AspNetCore.Http.Json;
 using Microsoft.Extensions.Options;
 using ModelContextProtocol;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
+using Role = Jarvis.Safety.Role;
 
 namespace Jarvis.Server.Mcp;
 
@@ -78,7 +78,7 @@ internal sealed class McpResources(
     )
     {
         var client = MarkUntrusted(request, "events");
-        var audience = new EventAudience(null, IsOperator: client.Role >= Safety.Role.Operator, IsAdmin: false);
+        var audience = new EventAudience(null, IsOperator: client.Role >= Role.Operator, IsAdmin: false);
         var page = await events.ReadAsync(new EventQuery { Limit = 100, Audience = audience }, cancellationToken);
         var view = EventPageView.From(page);
         // The correlation id of an approval event is the approval id, which is only for the web UI.

@@ -1,6 +1,6 @@
 using System.Text.Json;
+using Jarvis.Connections.Cameras;
 using Jarvis.Safety;
-using Jarvis.Server.Cameras;
 using ModelContextProtocol.Protocol;
 using Tool = Jarvis.Safety.Tool;
 

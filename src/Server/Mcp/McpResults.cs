@@ -1,9 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Platform.Formatting;
 using ModelContextProtocol.Protocol;
 using Tool = Jarvis.Safety.Tool;
 

@@ -1,7 +1,6 @@
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Hosting;
 using Microsoft.AspNetCore.Authentication;
 using ModelContextProtocol;
 using ModelContextProtocol.AspNetCore;

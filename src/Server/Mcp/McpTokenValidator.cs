@@ -1,6 +1,5 @@
+using Jarvis.Gate.Hosting;
 using Jarvis.Safety;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Gate.OAuth;
 using Microsoft.AspNetCore.Authentication;
 
 namespace Jarvis.Server.Mcp;

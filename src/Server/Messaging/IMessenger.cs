@@ -1,4 +1,4 @@
-using Jarvis.Server.Notifications.Channels;
+using Jarvis.Connections.Notifications;
 
 namespace Jarvis.Server.Messaging;
 

@@ -1,11 +1,7 @@
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Messaging.Buttons;
-using Jarvis.Server.Messaging.Chat;
-using Jarvis.Server.Messaging.Links;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Messaging;
 

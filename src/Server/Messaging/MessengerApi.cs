@@ -1,7 +1,5 @@
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Messaging.Links;
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 

@@ -1,5 +1,5 @@
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
 using Polly;
 
 namespace Jarvis.Server.Messaging;

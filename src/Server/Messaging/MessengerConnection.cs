@@ -1,7 +1,6 @@
 using System.Text.Json;
+using Jarvis.Connections.Notifications;
 using Jarvis.Safety;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Routing;
 
 namespace Jarvis.Server.Messaging;
 

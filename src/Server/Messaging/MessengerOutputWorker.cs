@@ -1,7 +1,5 @@
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Messaging.Buttons;
-using Jarvis.Server.Messaging.Chat;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Messaging;
 

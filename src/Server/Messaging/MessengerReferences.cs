@@ -1,5 +1,5 @@
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Platform.References;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Messaging;
 

@@ -1,6 +1,4 @@
-using Jarvis.Server.Messaging.Buttons;
-using Jarvis.Server.Messaging.Links;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Messaging;

@@ -1,5 +1,5 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Messaging;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Platform.Http;
 using Telegram.Bot;
 using Telegram.Bot.Exceptions;
 using Telegram.Bot.Requests;

@@ -1,7 +1,4 @@
 using Jarvis.Safety;
-using Jarvis.Server.Messaging.Buttons;
-using Jarvis.Server.Messaging.Chat;
-using Jarvis.Server.Messaging.Links;
 
 namespace Jarvis.Server.Messaging;
 

@@ -1,10 +1,7 @@
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.WallDisplays;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Setup;

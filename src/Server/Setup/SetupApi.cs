@@ -1,8 +1,6 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Platform.Configuration;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 

@@ -1,4 +1,4 @@
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Setup;
 

@@ -1,9 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Backups.SelfBackups;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Events;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Setup;

@@ -1,5 +1,4 @@
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Setup;
 

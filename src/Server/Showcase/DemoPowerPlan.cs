@@ -1,10 +1,7 @@
+using Jarvis.Maintenance.Power;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Demo;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Automation.Power;
-using Jarvis.Server.Automation.Power.Plans;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Ups;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Showcase;
 

@@ -1,9 +1,6 @@
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Operations.Packages;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Platform.Demo;
 
 namespace Jarvis.Server.Showcase;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Showcase;
 

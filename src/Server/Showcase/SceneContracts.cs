@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Automation.GuestChanges;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Maintenance.GuestChanges;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Events;
 
 namespace Jarvis.Server.Showcase;
 

@@ -1,4 +1,4 @@
-using Jarvis.Server.Automation.GuestChanges;
+using Jarvis.Maintenance.GuestChanges;
 
 namespace Jarvis.Server.Showcase;
 

@@ -1,5 +1,4 @@
-using Jarvis.Server.Platform.Workers;
-using Jarvis.Server.Showcase.Scenes;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Showcase;
 

@@ -1,11 +1,8 @@
-using Jarvis.Server.Capacity;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Capacity;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 
 namespace Jarvis.Server.Showcase;
 

@@ -1,13 +1,11 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.ApiKeys;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Gate.Hosting;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Safety;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.StartPages;
@@ -51,7 +49,7 @@ internal static class StatusApi
         }
 
         var isOperator = ApiKeyAuthenticationHandler.GetApiKey(user) is { } key
-            ? (await callers.CreateRestCallerAsync(key, cancellationToken))?.Role >= Jarvis.Safety.Role.Operator
+            ? (await callers.CreateRestCallerAsync(key, cancellationToken))?.Role >= Role.Operator
             : CurrentUser.From(user)?.Role >= AccountRole.Operator;
         return TypedResults.Ok(
             StatusSummaryFactory.Create(await reader.ReadAsync(selected, isOperator, cancellationToken))

@@ -1,7 +1,7 @@
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Ups;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Maintenance.Power;
+using Jarvis.Monitoring.Problems;
 
 namespace Jarvis.Server.StartPages;
 

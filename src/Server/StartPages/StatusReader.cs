@@ -1,12 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Gate.Hosting;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Maintenance.Power;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Alerts;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Ups;
 
 namespace Jarvis.Server.StartPages;
 

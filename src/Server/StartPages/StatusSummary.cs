@@ -1,5 +1,5 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Ups;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Power;
 
 namespace Jarvis.Server.StartPages;
 

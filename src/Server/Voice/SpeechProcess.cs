@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Voice;
 

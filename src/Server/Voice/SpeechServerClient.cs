@@ -1,11 +1,8 @@
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Voice.Sessions;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Voice;
 

@@ -1,8 +1,5 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Tls;
-using Jarvis.Server.Voice.Sessions;
-using Jarvis.Server.Voice.Synthesis;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Voice;

@@ -1,6 +1,5 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Voice;
 

@@ -1,11 +1,6 @@
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Voice.Recognition;
-using Jarvis.Server.Voice.Servers;
-using Jarvis.Server.Voice.Sessions;
-using Jarvis.Server.Voice.Synthesis;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Jarvis.Server.Voice;

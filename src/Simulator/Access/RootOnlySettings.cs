@@ -1,4 +1,4 @@
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 
 namespace Jarvis.Simulator.Access;
 

@@ -1,9 +1,6 @@
 using System.Globalization;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Api.Routing;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Nodes;
 
 namespace Jarvis.Simulator.Api;
 

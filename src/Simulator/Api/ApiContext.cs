@@ -1,8 +1,6 @@
 using System.Net;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Api.Cluster;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Hosting;
 
 namespace Jarvis.Simulator.Api;

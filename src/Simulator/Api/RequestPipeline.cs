@@ -1,4 +1,3 @@
-using Jarvis.Simulator.Api.Routing;
 using Jarvis.Simulator.Faults;
 using Jarvis.Simulator.Hosting;
 using Jarvis.Simulator.Replay;

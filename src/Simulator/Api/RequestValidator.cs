@@ -1,5 +1,4 @@
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Api.Routing;
 
 namespace Jarvis.Simulator.Api;
 

@@ -1,7 +1,3 @@
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Nodes;
-using Jarvis.Simulator.Engine.Storage;
-
 namespace Jarvis.Simulator.Engine;
 
 /// <summary>A guest's status as pvestatd last reported it. The metrics are empty if there is no report.</summary>

@@ -2,8 +2,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Storage;
 
 namespace Jarvis.Simulator.Engine;
 

@@ -1,6 +1,3 @@
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Nodes;
-
 namespace Jarvis.Simulator.Engine;
 
 /// <summary>Computes the resource usage of nodes and guests.</summary>

@@ -1,5 +1,3 @@
-using Jarvis.Simulator.Engine.Guests;
-
 namespace Jarvis.Simulator.Engine;
 
 /// <summary>The combined resource usage of a node's guests.</summary>

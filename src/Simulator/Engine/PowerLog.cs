@@ -1,5 +1,3 @@
-using Jarvis.Simulator.Engine.Guests;
-
 namespace Jarvis.Simulator.Engine;
 
 internal enum PowerChange

@@ -1,7 +1,4 @@
 using System.Collections.Frozen;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Nodes;
-using Jarvis.Simulator.Engine.Storage;
 
 namespace Jarvis.Simulator.Engine;
 

@@ -1,6 +1,3 @@
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Nodes;
-
 namespace Jarvis.Simulator.Engine;
 
 /// <summary>The status that pvestatd reports every ten seconds, which lags behind the live state.</summary>

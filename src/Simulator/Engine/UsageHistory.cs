@@ -1,5 +1,3 @@
-using Jarvis.Simulator.Engine.Guests;
-
 namespace Jarvis.Simulator.Engine;
 
 /// <summary>Computes the usage of a whole cluster at a past time, from the same curves as its RRD data.</summary>

@@ -1,10 +1,4 @@
 using System.Globalization;
-using Jarvis.Simulator.Engine.Config;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Ha;
-using Jarvis.Simulator.Engine.Nodes;
-using Jarvis.Simulator.Engine.Storage;
-using Jarvis.Simulator.Engine.Tasks;
 using Jarvis.Simulator.Faults;
 using Jarvis.Simulator.Nut;
 using Jarvis.Simulator.Scenarios;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Simulator.Faults;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Jarvis.Simulator.Api;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Nodes;
 
 namespace Jarvis.Simulator.Faults;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Security.Cryptography;
-using Jarvis.Simulator.Engine.Tasks;
+using Jarvis.Simulator.Engine;
 
 namespace Jarvis.Simulator.Hosting;
 

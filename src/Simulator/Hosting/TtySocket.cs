@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Net.WebSockets;
 using System.Text;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Simulator.Hosting;
 

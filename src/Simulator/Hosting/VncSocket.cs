@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Net.WebSockets;
 using Jarvis.Simulator.Api;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Vnc;
 
 namespace Jarvis.Simulator.Hosting;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Faults;
 
 namespace Jarvis.Simulator.Nut;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Storage;
 
 namespace Jarvis.Simulator.Pbs;
 

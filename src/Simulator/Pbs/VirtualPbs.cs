@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Simulator.Engine.Storage;
+using Jarvis.Simulator.Engine;
 
 namespace Jarvis.Simulator.Pbs;
 

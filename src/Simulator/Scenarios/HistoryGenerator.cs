@@ -1,9 +1,5 @@
 using System.Globalization;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Nodes;
-using Jarvis.Simulator.Engine.Storage;
-using Jarvis.Simulator.Engine.Tasks;
 
 namespace Jarvis.Simulator.Scenarios;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Jarvis.Simulator.Engine.Config;
+using Jarvis.Simulator.Engine;
 
 namespace Jarvis.Simulator.Scenarios;
 

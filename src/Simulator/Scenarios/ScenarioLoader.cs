@@ -1,8 +1,5 @@
 using System.Globalization;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Nodes;
-using Jarvis.Simulator.Engine.Storage;
 
 namespace Jarvis.Simulator.Scenarios;
 

@@ -2,7 +2,6 @@ using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Simulator.Vnc;
 

@@ -1,4 +1,4 @@
-using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Monitoring.Problems;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Architecture.Manual;

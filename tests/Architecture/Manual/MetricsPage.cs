@@ -1,8 +1,7 @@
 using System.Diagnostics.Metrics;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Realtime;
-using Jarvis.Server.Platform.Telemetry;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Architecture.Manual;

@@ -1,13 +1,7 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Operations;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Planning;
 
 namespace Jarvis.Architecture.Manual;
 

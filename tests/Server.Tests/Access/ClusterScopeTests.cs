@@ -1,6 +1,6 @@
 using System.Net;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Routing;

@@ -1,10 +1,9 @@
 using System.Net;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Tests.Apps;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Gate;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Assistant.Chat;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Gate.Hosting;
+using Jarvis.Server.Tests.Maintenance.Apps;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

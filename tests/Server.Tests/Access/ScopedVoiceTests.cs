@@ -1,4 +1,4 @@
-using Jarvis.Server.Tests.Voice;
+using Jarvis.Server.Tests.Server.Voice;
 
 namespace Jarvis.Server.Tests.Access;
 

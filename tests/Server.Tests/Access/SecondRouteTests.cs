@@ -1,16 +1,16 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Tests.Messaging;
-using Jarvis.Server.Tests.Monitoring;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Automation.Schedules;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Events;
+using Jarvis.Safety;
+using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Tests.Server.Messaging;
 using Microsoft.Extensions.DependencyInjection;
 using Caller = Jarvis.Safety.Caller;
-using GateRole = Jarvis.Safety.Role;
 using Tier = Jarvis.Safety.Tier;
 
 namespace Jarvis.Server.Tests.Access;
@@ -79,10 +79,10 @@ public sealed class SecondRouteTests
     }
 
     [Theory]
-    [InlineData("safety.request-limit", "The API key ci exceeded its limit", GateRole.Operator)]
-    [InlineData("safety.kill-switch", null, GateRole.Viewer)]
-    [InlineData("sso.sign-in-due", null, GateRole.Admin)]
-    public void A_notification_needs_the_role_that_its_event_needs(string type, string? fullSummary, GateRole lowest)
+    [InlineData("safety.request-limit", "The API key ci exceeded its limit", Role.Operator)]
+    [InlineData("safety.kill-switch", null, Role.Viewer)]
+    [InlineData("sso.sign-in-due", null, Role.Admin)]
+    public void A_notification_needs_the_role_that_its_event_needs(string type, string? fullSummary, Role lowest)
     {
         var source = new NewEvent
         {
@@ -95,14 +95,14 @@ public sealed class SecondRouteTests
 
         var notification = NotificationFactory.FromEvent(new(1, DateTimeOffset.UnixEpoch, source))!;
 
-        Assert.Equal(lowest, Enum.GetValues<GateRole>().Where(role => notification.IsVisibleTo("vera", role)).Min());
+        Assert.Equal(lowest, Enum.GetValues<Role>().Where(role => notification.IsVisibleTo("vera", role)).Min());
     }
 
     [Theory]
-    [InlineData("create_snapshot", GateRole.Viewer, false)]
-    [InlineData("create_snapshot", GateRole.Operator, true)]
-    [InlineData("set_reminder", GateRole.Operator, false)]
-    public void A_schedule_shows_only_the_arguments_that_its_reader_may_see(string tool, GateRole role, bool isShown)
+    [InlineData("create_snapshot", Role.Viewer, false)]
+    [InlineData("create_snapshot", Role.Operator, true)]
+    [InlineData("set_reminder", Role.Operator, false)]
+    public void A_schedule_shows_only_the_arguments_that_its_reader_may_see(string tool, Role role, bool isShown)
     {
         const string arguments = """{"description":"The root password is hunter2"}""";
         var reader = new Caller.Model { User = "vera", Role = role };

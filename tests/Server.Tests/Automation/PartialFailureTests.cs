@@ -1,12 +1,12 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Apps;
-using Jarvis.Server.Tests.Automation.GuestUpdates;
-using Jarvis.Server.Tests.Automation.Power;
 using Jarvis.Server.Tests.Automation.Schedules;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Consistency;
-using Jarvis.Server.Tests.Gate;
+using Jarvis.Server.Tests.Gate.Hosting;
+using Jarvis.Server.Tests.Maintenance.Apps;
+using Jarvis.Server.Tests.Maintenance.Power;
+using Jarvis.Server.Tests.Maintenance.Updates;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Automation;

@@ -1,9 +1,9 @@
 using System.Diagnostics.Metrics;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Search.Manual;
-using Jarvis.Server.Tests.Assistant.Memory;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,8 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
 
 namespace Jarvis.Server.Tests.Consistency;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Tests.Assistant.Memory;
+using Jarvis.Connections.Clusters;
+using Jarvis.Server.Tests.Assistant.Chat;
 
 namespace Jarvis.Server.Tests.Consistency;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
 namespace Jarvis.Server.Tests.Consistency;
 

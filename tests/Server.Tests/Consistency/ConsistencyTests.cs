@@ -1,6 +1,5 @@
 using System.Globalization;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
 
 namespace Jarvis.Server.Tests.Consistency;
 

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Tests.Backups.Deletion;
-using Jarvis.Server.Tests.Gate;
-using Jarvis.Server.Tests.Messaging;
-using Jarvis.Server.Tests.Monitoring;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Gate.Hosting;
+using Jarvis.Server.Tests.Maintenance.Backups;
+using Jarvis.Server.Tests.Monitoring.Problems;
+using Jarvis.Server.Tests.Server.Messaging;
 using Jarvis.Simulator.Nut;
 using Jarvis.Simulator.Pbs;
 

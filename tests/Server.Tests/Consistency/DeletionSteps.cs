@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Tests.Backups.Deletion;
+using Jarvis.Connections.Clusters;
+using Jarvis.Server.Tests.Maintenance.Backups;
 
 namespace Jarvis.Server.Tests.Consistency;
 

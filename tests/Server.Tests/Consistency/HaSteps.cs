@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
 namespace Jarvis.Server.Tests.Consistency;
 

@@ -1,4 +1,4 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 using Jarvis.Server.Tests.Automation.Jobs;
 
 namespace Jarvis.Server.Tests.Consistency;

@@ -1,4 +1,4 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
 namespace Jarvis.Server.Tests.Consistency;
 

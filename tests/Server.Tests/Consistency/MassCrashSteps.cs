@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
 namespace Jarvis.Server.Tests.Consistency;
 

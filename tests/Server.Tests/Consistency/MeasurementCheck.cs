@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
 namespace Jarvis.Server.Tests.Consistency;
 

@@ -1,5 +1,5 @@
-using Jarvis.Server.Monitoring.Patrol;
-using Jarvis.Server.Tests.Monitoring.Patrol;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Monitoring.Problems;
 
 namespace Jarvis.Server.Tests.Consistency;
 

@@ -1,8 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Tests.Automation.Power;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Maintenance.Power;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Consistency;

@@ -1,5 +1,5 @@
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Tests.Clusters.ProxmoxApi;
+using Jarvis.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations.Settings;
 
 namespace Jarvis.Server.Tests.Consistency;

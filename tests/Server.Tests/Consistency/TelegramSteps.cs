@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Tests.Gate;
-using Jarvis.Server.Tests.Messaging;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Gate.Hosting;
+using Jarvis.Server.Tests.Server.Messaging;
 
 namespace Jarvis.Server.Tests.Consistency;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Tests.Automation.GuestUpdates;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Server.Tests.Maintenance.Updates;
 using Jarvis.Simulator.Engine;
 
 namespace Jarvis.Server.Tests.Consistency;

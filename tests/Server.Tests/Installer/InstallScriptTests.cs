@@ -1,6 +1,5 @@
 using System.Text;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Connections.Clusters;
 using Microsoft.Extensions.Configuration;
 using static Jarvis.Server.Tests.Installer.InstallerSandbox;
 

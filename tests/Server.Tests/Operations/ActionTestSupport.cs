@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Simulator;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Operations;

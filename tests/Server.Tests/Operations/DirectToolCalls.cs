@@ -1,9 +1,8 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Gate.Endpoints;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Hosts;
-using Jarvis.Server.Tests.WebAccess;
+using Jarvis.Connections.Hosts;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Platform.WebAccess;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Operations;

@@ -1,5 +1,4 @@
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Tasks;
 
 namespace Jarvis.Server.Tests.Operations;
 

@@ -1,4 +1,4 @@
-using Jarvis.Server.Tests.Backups.Deletion;
+using Jarvis.Server.Tests.Maintenance.Backups;
 
 namespace Jarvis.Server.Tests.Operations;
 

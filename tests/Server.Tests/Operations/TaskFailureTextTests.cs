@@ -1,6 +1,5 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.KnownErrors;
 
 namespace Jarvis.Server.Tests.Operations;
 

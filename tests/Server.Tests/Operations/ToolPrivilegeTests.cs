@@ -1,9 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Clusters.Privileges;
-using Jarvis.Server.Tests.Clusters.Registry;
+using Jarvis.Server.Tests.Connections.Clusters;
 
 namespace Jarvis.Server.Tests.Operations;
 

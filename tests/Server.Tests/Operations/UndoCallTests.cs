@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Jarvis.Server.Tests.Backups.Deletion;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Maintenance.Backups;
 
 namespace Jarvis.Server.Tests.Operations;
 

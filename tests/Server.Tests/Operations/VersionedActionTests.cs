@@ -1,5 +1,5 @@
+using Jarvis.Operations.Guests;
 using Jarvis.Proxmox;
-using Jarvis.Server.Operations.Snapshots;
 
 namespace Jarvis.Server.Tests.Operations;
 

@@ -1,4 +1,4 @@
-using Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
+using Jarvis.Maintenance.Updates;
 
 namespace Jarvis.Server.Tests.Packaging;
 

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Jarvis.Server.Tests.Assistant.Memory;
+using Jarvis.Server.Tests.Assistant.Chat;
 
 namespace Jarvis.Server.Tests.Packaging;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Tests.Assistant.Memory;
+using Jarvis.Server.Tests.Assistant.Chat;
 
 namespace Jarvis.Server.Tests.Packaging;
 

@@ -1,10 +1,8 @@
 using System.Net.Http.Json;
 using System.Security.Cryptography;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Tests.Assistant.LlamaCpp;
-using Jarvis.Server.Tests.Assistant.Memory;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Server.Tests.Assistant.Chat;
 
 namespace Jarvis.Server.Tests.RealPrograms;
 

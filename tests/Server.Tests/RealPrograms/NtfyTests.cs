@@ -1,7 +1,6 @@
 using System.Text.Json;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Tests.Notifications;
-using Jarvis.Server.Tests.Notifications.Channels;
+using Jarvis.Connections.Notifications;
+using Jarvis.Server.Tests.Connections.Notifications;
 
 namespace Jarvis.Server.Tests.RealPrograms;
 

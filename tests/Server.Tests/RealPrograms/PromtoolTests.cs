@@ -1,5 +1,4 @@
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.RealPrograms;

@@ -1,6 +1,5 @@
-using Jarvis.Server.Tests.Notifications;
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Recognition;
+using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Voice;
 
 namespace Jarvis.Server.Tests.RealPrograms;
 

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Tests.World;
 

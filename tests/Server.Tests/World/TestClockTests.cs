@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;

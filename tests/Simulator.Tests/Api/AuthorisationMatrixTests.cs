@@ -1,5 +1,4 @@
 using Jarvis.Simulator.Api;
-using Jarvis.Simulator.Api.Routing;
 
 namespace Jarvis.Simulator.Tests.Api;
 

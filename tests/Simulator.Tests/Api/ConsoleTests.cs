@@ -1,6 +1,6 @@
 using System.Net.WebSockets;
 using System.Text;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Hosting;
 
 namespace Jarvis.Simulator.Tests.Api;

@@ -1,4 +1,4 @@
-using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine;
 
 namespace Jarvis.Simulator.Tests.Engine;
 

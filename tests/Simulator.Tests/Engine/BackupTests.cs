@@ -1,7 +1,4 @@
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Storage;
-using Jarvis.Simulator.Engine.Tasks;
 
 namespace Jarvis.Simulator.Tests.Engine;
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Storage;
 using Jarvis.Simulator.Scenarios;
 
 namespace Jarvis.Simulator.Tests.Engine;

@@ -1,6 +1,4 @@
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Nodes;
-using Jarvis.Simulator.Engine.Storage;
 using Jarvis.Simulator.Faults;
 using Jarvis.Simulator.Tests.Api;
 

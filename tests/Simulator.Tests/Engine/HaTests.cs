@@ -1,6 +1,4 @@
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Nodes;
-using Jarvis.Simulator.Engine.Tasks;
+using Jarvis.Simulator.Engine;
 
 namespace Jarvis.Simulator.Tests.Engine;
 

@@ -1,6 +1,4 @@
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Scenarios;
 using Microsoft.Extensions.Time.Testing;
 

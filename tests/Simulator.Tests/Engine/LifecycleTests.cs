@@ -1,5 +1,4 @@
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Simulator.Tests.Engine;
 

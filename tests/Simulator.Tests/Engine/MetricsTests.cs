@@ -1,6 +1,4 @@
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Storage;
 
 namespace Jarvis.Simulator.Tests.Engine;
 

@@ -1,5 +1,4 @@
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Scenarios;
 using Microsoft.Extensions.Time.Testing;
 

@@ -1,7 +1,4 @@
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Nodes;
-using Jarvis.Simulator.Engine.Storage;
 using Jarvis.Simulator.Scenarios;
 
 namespace Jarvis.Simulator.Tests.Engine;

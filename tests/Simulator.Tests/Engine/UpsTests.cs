@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine;
 
 namespace Jarvis.Simulator.Tests.Engine;
 

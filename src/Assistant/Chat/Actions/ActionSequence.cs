@@ -1,11 +1,10 @@
 using System.Text.Json;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Actions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A call of an answer that is not a plain read, and its state when the answer went on.</summary>
 internal sealed record ActionStep(FunctionCallContent Call, ToolAnswer Answer);

@@ -1,12 +1,9 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using Jarvis.Automation.Jobs;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Automation.Jobs;
 
-namespace Jarvis.Server.Assistant.Actions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The requests that are being finished in the background, so that a later message can cancel them.</summary>
 internal sealed class ActiveRequests(ActionHistoryRecorder actionHistory, SafetyKernel kernel)

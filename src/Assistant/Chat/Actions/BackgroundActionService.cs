@@ -1,8 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Loop;
 
-namespace Jarvis.Server.Assistant.Actions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Finishes requests whose answer has ended: waits for their actions and decisions, and then lets the model continue.

@@ -1,7 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
 
-namespace Jarvis.Server.Assistant.Actions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A request whose answer has ended while its actions are running or waiting for approval.</summary>
 internal sealed class BackgroundRequest

@@ -1,9 +1,6 @@
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Actions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Says where the requests stopped that were in progress when the server last stopped.</summary>
 /// <remarks>A request with a call that is still open continues when that call ends.</remarks>

@@ -1,9 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Automation.Jobs;
-using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Automation.Jobs;
+using Jarvis.Connections.LanguageModels;
 
-namespace Jarvis.Server.Assistant.Actions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Reads the steps in the arguments of a job. The gate may have refused them, so they can have any form.</summary>
 internal static class JobCalls

@@ -1,10 +1,8 @@
 using System.Text.Json;
+using Jarvis.Automation.Jobs;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Automation.Jobs;
 
-namespace Jarvis.Server.Assistant.Actions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A step of a job that has ended, as the line and the answer that it would have had as a single call.</summary>
 internal sealed record StepOutcome(JobStepState State, ChatToolLine Call, ToolAnswer Answer);

@@ -1,10 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Loop;
 
-namespace Jarvis.Server.Assistant.Actions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Reads the state of a request from the stored lines of its conversation, which outlast a restart.</summary>
 internal static class RequestLog

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Assistant.Actions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Recognizes a request whose actions each depend on the success of the earlier ones.</summary>
 internal static partial class StatedOrder

@@ -1,14 +1,10 @@
+using Jarvis.Automation.Jobs;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Automation.Jobs;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Assistant.Answers;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Describes a proposed change as a question, and a completed one in the past tense.</summary>
 internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<ClusterView> clusters)

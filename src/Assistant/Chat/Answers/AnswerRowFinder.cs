@@ -1,9 +1,8 @@
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Answers;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Finds the rows of an answer that the next message can refer to, as in "stop the second one".</summary>
 internal static class AnswerRowFinder

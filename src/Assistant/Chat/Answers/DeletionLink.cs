@@ -1,7 +1,6 @@
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Answers;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Answers a request to delete a guest with a link to the dialog, because only a user can request that.</summary>
 internal static class DeletionLink

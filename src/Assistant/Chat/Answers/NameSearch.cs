@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Assistant.Answers;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Finds whole names in an answer: "local" is in "atlas/local", but not in "local-zfs".</summary>
 internal static class NameSearch

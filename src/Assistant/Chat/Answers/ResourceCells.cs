@@ -1,8 +1,8 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
 
-namespace Jarvis.Server.Assistant.Answers;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Names the guests, nodes and storages in a tool result, and links those that exist now.</summary>
 internal sealed class ResourceCells(IReadOnlyList<ClusterView> clusters)

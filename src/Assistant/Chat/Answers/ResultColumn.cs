@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Assistant.Answers;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A column of a table, or one of several facts.</summary>
 internal sealed partial record ResultColumn(string Label, string Template)

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Answers;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Writes a result as text for Telegram, voice and API clients. A table becomes a list in which each value has its label,

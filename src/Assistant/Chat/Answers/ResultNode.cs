@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Answers;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A value in a tool result, with its declaration. The parent of the whole result holds the call's arguments.</summary>
 internal sealed record ResultNode(JsonElement Json, ResultMember Member, ResultNode? Parent)

@@ -1,9 +1,8 @@
 using System.Globalization;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 using static System.FormattableString;
 
-namespace Jarvis.Server.Assistant.Answers;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Formats a number of a tool result in the unit that its field declares.</summary>
 internal static class ResultNumbers

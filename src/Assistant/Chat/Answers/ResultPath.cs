@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Connections.LanguageModels;
 
-namespace Jarvis.Server.Assistant.Answers;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The values at a path.</summary>
 /// <param name="Nodes">The values that the result has.</param>

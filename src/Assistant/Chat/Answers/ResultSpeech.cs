@@ -1,8 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search.Ranking;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Assistant.Answers;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Shortens a result for a listener, who cannot skim it. The headline and the warnings are always kept. Rows are never

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Answers;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Fills in the templates that a read declares. <c>docs/development/extending.md</c> lists the placeholders.</summary>
 internal sealed partial class ResultTemplates(ResultValueFormatter values)

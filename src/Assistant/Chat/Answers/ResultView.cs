@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Answers;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The result of a read, ready to be shown. All of its text is plain, and may be untrusted.</summary>
 /// <param name="Headline">One line for each call.</param>

@@ -1,14 +1,9 @@
 using System.Text.Json;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Matching.Changes;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Apps;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Turns requests to restart, start or update an app into tool calls.</summary>
 internal sealed class AppIntentSource(AppNameSource source, LiveClusters clusters) : IIntentSource

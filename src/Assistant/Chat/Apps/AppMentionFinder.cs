@@ -1,11 +1,7 @@
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Alerts;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
 
-namespace Jarvis.Server.Assistant.Apps;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Finds the app that a question names, so that the index can fill it in.</summary>
 internal sealed class AppMentionFinder(AppNameSource source, LiveClusters clusters)

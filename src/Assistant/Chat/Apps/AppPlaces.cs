@@ -1,8 +1,6 @@
-using Jarvis.Server.Apps;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Maintenance.Apps;
 
-namespace Jarvis.Server.Assistant.Apps;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Where a message says that an app is.</summary>
 /// <param name="Guests">The guests that the message can mean. Empty if it names none.</param>

@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
 
-namespace Jarvis.Server.Assistant.Apps;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A request to change an app. Each pattern covers the whole message, so none has a time or a condition.</summary>
 /// <param name="Kind">What the user asks for. An update is a change.</param>

@@ -1,12 +1,7 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Alerts;
-using Jarvis.Server.Apps.Catalog;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Calls;
-using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Maintenance.Apps;
 
-namespace Jarvis.Server.Assistant.Apps;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The app that a message is about.</summary>
 /// <param name="Name">The name, title or Compose name that the user gave.</param>

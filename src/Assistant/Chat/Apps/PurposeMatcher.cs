@@ -1,12 +1,8 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Catalog;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
 
-namespace Jarvis.Server.Assistant.Apps;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A guest or app that a message may describe.</summary>
 /// <param name="Phrase">The user's words for it.</param>

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Assistant.Conversations;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A message in a conversation.</summary>
 internal sealed class ChatLineEntity

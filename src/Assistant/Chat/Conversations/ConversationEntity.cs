@@ -1,8 +1,8 @@
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Assistant.Conversations;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A conversation with the assistant.</summary>
 internal sealed class ConversationEntity : IUserOwned

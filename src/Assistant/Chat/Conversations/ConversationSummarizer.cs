@@ -1,14 +1,9 @@
 using System.Threading.Channels;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Conversations;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Keeps long conversations within the context window. Summarizes in the background after an answer, and before an

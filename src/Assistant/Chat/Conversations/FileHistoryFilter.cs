@@ -1,12 +1,9 @@
 using System.Text.Json;
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Selection;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Conversations;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Keeps the file content in a conversation from a hosted model that has no consent, such as after a fallback or a switch.

@@ -1,9 +1,8 @@
 using System.Globalization;
 using System.Text;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Conversations;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Formats a conversation as Markdown for export.</summary>
 internal static class MarkdownTranscript

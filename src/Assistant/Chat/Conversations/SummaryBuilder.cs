@@ -1,13 +1,9 @@
 using System.Text;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Conversations;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A summary that replaces the given number of messages at the start of the history.</summary>
 internal sealed record ConversationSummary(int MessageCount, string Text);

@@ -1,11 +1,10 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Platform.Realtime;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Assistant.Hubs;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Sends answers and conversation changes to their owner's connections. A slow client receives larger text chunks and
@@ -15,12 +14,12 @@ internal sealed class ChatBroadcaster : IDisposable
 {
     private const int QueueLength = 256;
     private const int MaxSubscriptions = 16;
-    private readonly IHubContext<ChatHub, IChatClient> _hub;
+    private readonly IHubContext<ChatHub, IChatHubClient> _hub;
     private readonly ChatRunRegistry _runs;
     private readonly ConnectionLimiter _limiter;
     private readonly ConcurrentDictionary<string, ChatConnection> _connections = new(StringComparer.Ordinal);
 
-    public ChatBroadcaster(IHubContext<ChatHub, IChatClient> hub, ChatRunRegistry runs, IOptions<HubsOptions> limits)
+    public ChatBroadcaster(IHubContext<ChatHub, IChatHubClient> hub, ChatRunRegistry runs, IOptions<HubsOptions> limits)
     {
         _hub = hub;
         _runs = runs;
@@ -82,7 +81,7 @@ internal sealed class ChatBroadcaster : IDisposable
     private async Task PumpAsync<T>(
         HubCallerContext context,
         IAsyncEnumerable<T> source,
-        Func<IChatClient, T, Task> send
+        Func<IChatHubClient, T, Task> send
     )
     {
         var client = _hub.Clients.Client(context.ConnectionId);

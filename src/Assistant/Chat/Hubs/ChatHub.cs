@@ -1,18 +1,15 @@
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Matching;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Realtime;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.SignalR;
 
-namespace Jarvis.Server.Assistant.Hubs;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// <c>/hubs/chat</c>: live conversations. Answers run on the server, so they survive a lost connection.
 /// </summary>
 [Authorize("viewer"), AllowScoped]
 internal sealed class ChatHub(ChatRequestHandler handler, ChatBroadcaster broadcaster, CapabilityMatcher matcher)
-    : Hub<IChatClient>,
+    : Hub<IChatHubClient>,
         IChatHub
 {
     private const string RateLimitMessage = "Too many requests. The limit is ten at once, then two per second.";

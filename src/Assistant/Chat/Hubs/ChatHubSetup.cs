@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Realtime;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Hubs;
+namespace Jarvis.Assistant.Chat;
 
 internal static class ChatHubSetup
 {

@@ -1,6 +1,4 @@
-using Jarvis.Server.Assistant.Chat;
-
-namespace Jarvis.Server.Assistant.Hubs;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// The server methods of <c>/hubs/chat</c> (JSON). Use the REST API to list, rename and delete conversations and to
@@ -22,7 +20,7 @@ public interface IChatHub
 }
 
 /// <summary>The client methods of <c>/hubs/chat</c>.</summary>
-public interface IChatClient
+public interface IChatHubClient
 {
     /// <summary>An event of a run that this connection is attached to.</summary>
     Task RunEventReceived(RunEvent runEvent);

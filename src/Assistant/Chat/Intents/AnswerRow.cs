@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Assistant.Intents;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A guest, node, storage, snapshot or task that an answer listed.</summary>
 /// <param name="Kind">The noun for the row, such as "guest".</param>

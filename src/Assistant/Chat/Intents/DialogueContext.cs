@@ -1,8 +1,4 @@
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
-using Jarvis.Server.Assistant.Matching;
-
-namespace Jarvis.Server.Assistant.Intents;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The conversation state that is needed to resolve pronouns, follow-ups and confirmations.</summary>
 internal sealed record DialogueContext

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Assistant.Intents;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Interprets messages about things that the parser does not know, such as apps.</summary>
 internal interface IIntentSource

@@ -1,12 +1,6 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Matching;
 
-namespace Jarvis.Server.Assistant.Intents;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A tool call that a message asks for.</summary>
 internal sealed record ToolCallRequest(string Tool, JsonObject Arguments)

@@ -1,9 +1,6 @@
 using System.Collections.Frozen;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 
-namespace Jarvis.Server.Assistant.Intents;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Determines the change that a message asks for, from its words, the known resources and the conversation context. The

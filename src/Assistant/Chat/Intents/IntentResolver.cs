@@ -1,8 +1,4 @@
-using Jarvis.Server.Assistant.Intents.Calls.Actions;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-
-namespace Jarvis.Server.Assistant.Intents;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Chooses the interpretation of a message that accounts for all of its words. If there is none, the result
 /// is <see cref="Intent.Unrecognized"/> with a reply that names the part that was not understood.</summary>

@@ -1,9 +1,7 @@
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Intents;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// A user message together with the current cluster snapshots. Caches its parsing results, which several components use

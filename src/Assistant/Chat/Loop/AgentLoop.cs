@@ -1,16 +1,12 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using Jarvis.Automation.Jobs;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Automation.Jobs;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.Platform.Callers;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// The agent loop: calls a model, runs its tool calls through the safety gate, and repeats until the model answers. The

@@ -1,8 +1,8 @@
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.Selection;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>One user message and everything needed to answer it.</summary>
 internal sealed record AgentTurn

@@ -1,11 +1,10 @@
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Investigation.Agent;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Search;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Lets an investigation find and call tools as the chat does.</summary>
 internal sealed class ChatToolDirectory(ToolCatalogue catalog, CapabilityIndex index, CapabilityFilter capabilities)

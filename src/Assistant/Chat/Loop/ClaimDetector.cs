@@ -1,9 +1,8 @@
 using System.Buffers;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A statement in an answer that an action was performed.</summary>
 /// <param name="Sentence">The sentence as it appears in the answer.</param>

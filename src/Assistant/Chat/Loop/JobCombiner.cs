@@ -1,17 +1,12 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Jarvis.Automation.Jobs;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Automation.Jobs;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Replaces the changes of one response with one job, which needs an approval only if one of them does. The job leaves

@@ -1,16 +1,11 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Search;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Runs the tools that exist only in a conversation. They reach no cluster, so they are not in the catalog.</summary>
 internal sealed class LocalTools(

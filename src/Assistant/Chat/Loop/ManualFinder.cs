@@ -1,7 +1,7 @@
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Search;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Implements <c>search_manual</c>. The manual is installed with Jarvis, so it does not taint the turn.</summary>
 internal static class ManualFinder

@@ -1,11 +1,8 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.LanguageModels.Spending;
+using Jarvis.Connections.LanguageModels;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// A tool call in a reply. <c>HasDuplicateId</c> is true if an earlier call in the same reply has the same id.

@@ -1,9 +1,6 @@
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Selection;
+using Jarvis.Connections.LanguageModels;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The models to try in order, including unavailable ones, and the reason to show to the user.</summary>
 internal sealed record ModelRoute(IReadOnlyList<ProviderChainEntry> Models, string Reason);

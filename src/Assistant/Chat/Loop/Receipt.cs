@@ -1,8 +1,8 @@
 using System.Collections.Frozen;
 using System.Text.Json;
-using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Connections.LanguageModels;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A call that ran: the names of its tool and actions, and all of its argument values.</summary>
 internal sealed class Receipt

@@ -1,13 +1,11 @@
 using System.Buffers;
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.State;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Verifies a model's claims against receipts: the write calls that the safety gate actually ran.</summary>
 internal static class Receipts

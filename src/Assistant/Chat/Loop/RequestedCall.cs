@@ -1,6 +1,6 @@
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A call of a provider's response, as it is shown and sent to the safety gate.</summary>
 internal sealed record RequestedCall(FunctionCallContent Call, bool HasDuplicateId, bool ExceedsLimit)

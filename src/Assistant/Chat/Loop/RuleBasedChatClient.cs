@@ -1,14 +1,9 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
-using Jarvis.Server.Assistant.Matching.Reads;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Selection;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// The built-in assistant: a rule-based chat client that carries out the parsed intent of a message, without a

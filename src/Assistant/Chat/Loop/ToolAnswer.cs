@@ -1,8 +1,8 @@
 using System.Text.Json;
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.ToolResults;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The status of a tool call at the time its turn continues.</summary>
 public enum ToolStatus

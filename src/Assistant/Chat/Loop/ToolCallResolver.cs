@@ -1,12 +1,11 @@
 using System.Text;
 using System.Text.Json;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Translates a model's call into a call of a catalog tool. This happens before the call is shown or run, so the gate, the

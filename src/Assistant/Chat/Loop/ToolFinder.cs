@@ -1,11 +1,10 @@
 using System.Text.Json;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Search;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Implements <c>find_tools</c>. It only reads the catalog, so it bypasses the gate and does not taint the turn.</summary>
 /// <param name="index">Ranks the tools.</param>

@@ -1,10 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Chat;
 
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>An event in the stream of a chat run.</summary>
 [JsonDerivedType(typeof(Begun), "begun")]

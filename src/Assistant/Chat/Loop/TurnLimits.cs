@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Assistant.Loop;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Counts the calls of one answer. Reads and changes count separately, so that reading never blocks a change.</summary>
 internal sealed class TurnLimits

@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Scheduling;
 
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Fills a tool's arguments from a message, using only what its parameters declare. Use one instance per tool.</summary>
 internal sealed class ArgumentFiller

@@ -1,12 +1,9 @@
 using System.Text.Json.Nodes;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Matching.Reads;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
-using Jarvis.Server.Search.Ranking;
 
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A capability that the index found for a message, and how well the message fits its parameters.</summary>
 internal sealed class Candidate

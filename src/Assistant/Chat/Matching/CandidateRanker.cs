@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
 
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Searches the index for each reading of a message, and orders the matches by how well the message fits them.</summary>
 internal sealed class CandidateRanker(CapabilityIndex index, ToolCatalogue catalog)

@@ -1,14 +1,8 @@
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
-using Jarvis.Server.Assistant.Matching.Changes;
-using Jarvis.Server.Assistant.Matching.Reads;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Search;
 
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Answers from the capability index every message that the parser does not take for a change. The result is a read,

@@ -1,9 +1,8 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The words that a capability's title, summary and examples use, without their endings.</summary>
 internal sealed partial class CapabilityVocabulary

@@ -1,10 +1,7 @@
 using System.Text;
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Search;
-using Jarvis.Server.Search.Ranking;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Recognizes a message in another language. The manual and the tools serve as the English dictionary.</summary>
 internal sealed class EnglishDetector(IEnumerable<Capability> capabilities)

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Intents.Parsing;
 
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A value that a message gives for a parameter, and the resource that it stands for, if any.</summary>
 internal sealed record ArgumentBinding(string Parameter, JsonNode Value, Mention? Resource);

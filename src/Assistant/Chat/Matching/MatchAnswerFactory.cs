@@ -1,20 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Calls;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Matching.Changes;
-using Jarvis.Server.Assistant.Matching.Reads;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Search;
 
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Turns candidates into answers for one caller: a read, an offer, a link or buttons.</summary>
 internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, CapabilityFilter filter)

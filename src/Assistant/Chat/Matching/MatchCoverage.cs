@@ -1,9 +1,4 @@
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// The parser's <see cref="WordCoverage"/> for a change or a link from the index, whose own words and arguments

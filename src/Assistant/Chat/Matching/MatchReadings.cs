@@ -1,7 +1,4 @@
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents.Parsing;
-
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Lists the ways to read the names of a message. The index is searched for each of them.</summary>
 internal static class MatchReadings

@@ -1,9 +1,6 @@
 using System.Net;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
 
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A message with one reading of the names in it, prepared for a search of the capability index.</summary>
 internal sealed record MatchRequest(

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>What the next message can refer to after an answer from the capability index. It never holds a change to run.</summary>
 internal sealed record MatchState

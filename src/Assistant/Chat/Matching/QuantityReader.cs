@@ -1,9 +1,8 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Reads numbers, sizes and durations for numeric parameters. A parameter's name gives its unit.</summary>
 /// <param name="request">The message.</param>

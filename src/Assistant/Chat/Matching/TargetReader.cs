@@ -1,9 +1,7 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Intents.Calls;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Reads the guests, nodes, storages, tags and pools of a message. Use one instance per tool.</summary>
 /// <param name="request">The message.</param>

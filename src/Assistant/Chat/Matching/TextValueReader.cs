@@ -1,11 +1,8 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Reads paths, addresses, times, names and free text for string parameters, as the user wrote them.</summary>
 /// <param name="request">The message.</param>

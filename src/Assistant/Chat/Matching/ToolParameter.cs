@@ -1,9 +1,9 @@
 using System.Text.Json;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Assistant.Matching;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>What a parameter of a tool identifies.</summary>
 internal enum ParameterKind

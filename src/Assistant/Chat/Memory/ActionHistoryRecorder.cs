@@ -1,12 +1,10 @@
 using System.Data.Common;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Records a user's actions and their results as episodic memories. Only names are stored, so the memories contain no

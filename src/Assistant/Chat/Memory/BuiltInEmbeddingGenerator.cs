@@ -1,8 +1,8 @@
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Search.Embeddings;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Search;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Computes embeddings with the bundled model.</summary>
 internal sealed class BuiltInEmbeddingGenerator(EmbeddingModel model) : IEmbeddingGenerator<string, Embedding<float>>

@@ -1,12 +1,11 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Describes a call with its targets. The phrases contain only names, and no free text.</summary>
 internal sealed class CallDescriber(IReadOnlyList<ClusterView> clusters)

@@ -1,8 +1,8 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// An OpenAI-compatible server, such as Ollama or llama.cpp, that computes the embeddings for memory search instead of

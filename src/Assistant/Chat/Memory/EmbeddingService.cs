@@ -1,8 +1,8 @@
-using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Connections.LanguageModels;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Provides embeddings as <see cref="TaggedVector"/> values and tracks whether their generator works. A server that has

@@ -1,11 +1,9 @@
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Events;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Saves resolved incidents as memories for every recent chat user, so that the assistant can recall them for similar

@@ -1,11 +1,10 @@
 using System.Security.Claims;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// A user's memories and their count per tier. <c>byMeaning</c> is false if semantic search is unavailable and only

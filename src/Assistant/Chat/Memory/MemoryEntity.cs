@@ -1,8 +1,8 @@
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A memory. Triggers maintain the full-text index and the change counter.</summary>
 internal sealed class MemoryEntity : IUserOwned

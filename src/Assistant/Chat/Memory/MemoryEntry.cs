@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// The kind of a memory, which sets its retention. By default, conversation summaries are kept for a week, episodes for

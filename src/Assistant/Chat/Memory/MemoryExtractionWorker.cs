@@ -1,17 +1,10 @@
 using System.Text;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Summarizes idle or long conversations into memories, and proposes lasting facts from them for the user to accept. If

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Deletes expired memories and computes missing embeddings every hour.</summary>
 internal sealed class MemoryMaintenanceWorker(MemoryStore memoryStore, MemorySearch search, WorkerSupervisor supervisor)

@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Settings for the assistant's per-user memory and its retention.</summary>
 public sealed class MemoryOptions

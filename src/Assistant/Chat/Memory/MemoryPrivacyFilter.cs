@@ -1,6 +1,6 @@
-using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Connections.LanguageModels;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Keeps the summary of a conversation from a hosted model that took no part in it, unless an administrator has allowed

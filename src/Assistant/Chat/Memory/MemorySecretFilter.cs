@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Detects passwords, keys and tokens, which must not be saved as memories, even if they are stated in a sentence.

@@ -1,10 +1,9 @@
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
-using Jarvis.Server.Search.Embeddings;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Registers the services and endpoints of the assistant's memory.</summary>
 internal static class MemorySetup

@@ -1,13 +1,11 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Stores the assistant's memories. Each memory is private to one user.</summary>
 public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeProvider time)

@@ -2,13 +2,12 @@ using System.Numerics.Tensors;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.AI;
-using static Jarvis.Server.LanguageModels.Providers.ProviderJson;
+using static Jarvis.Connections.LanguageModels.ProviderJson;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Gets unit-length embeddings from <c>POST /v1/embeddings</c>. OpenAI's SDK is not used, because it always asks for

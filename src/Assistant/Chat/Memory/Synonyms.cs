@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Jarvis.Server.Assistant.Memory;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Homelab synonyms that an encoder trained on general English does not relate to each other.</summary>
 internal static class Synonyms

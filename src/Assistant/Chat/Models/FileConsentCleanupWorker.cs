@@ -1,10 +1,8 @@
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.Platform.Workers;
 
-namespace Jarvis.Server.Assistant.Models;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Deletes the file consents of deleted conversations, and of models that have left the configuration or have a new address

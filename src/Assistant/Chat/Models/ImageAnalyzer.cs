@@ -1,11 +1,9 @@
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Models;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A model's description of an image, and the name of the model.</summary>
 internal sealed record ImageAnalysis(string Text, string Model);

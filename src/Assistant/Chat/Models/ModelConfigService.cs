@@ -1,18 +1,10 @@
 using System.Globalization;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Events;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Providers.Middleware;
-using Jarvis.Server.LanguageModels.Providers.Presets;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Secrets;
 
-namespace Jarvis.Server.Assistant.Models;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Adds, updates, tests and removes models, and sets the spending caps. Changes run one at a time: a model is tested,

@@ -1,9 +1,8 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.Platform.Configuration;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Models;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The configured models in fallback order, and the spending caps.</summary>
 /// <param name="Models">The models. The built-in assistant is the last fallback and is not listed.</param>

@@ -1,11 +1,9 @@
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Cameras;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Cameras;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Models;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Holds a short conversation in the shape of a real one: the system prompt, the real tool declarations, a tool result and a

@@ -1,13 +1,11 @@
 using System.Security.Claims;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Gate.Endpoints;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Assistant.Models;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Admin endpoints for model configuration and spending caps.</summary>
 internal static class ModelsApi

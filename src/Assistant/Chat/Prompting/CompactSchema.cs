@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Assistant.Prompting;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Shortens the schema of a tool for a chat model. It drops the spelling rules for names, which a model

@@ -1,10 +1,8 @@
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Assistant.Prompting;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Selects a user's memories that are relevant to a question and formats them for the prompt.</summary>
 internal sealed class MemoryPromptBuilder(

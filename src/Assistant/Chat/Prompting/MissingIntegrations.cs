@@ -1,7 +1,7 @@
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Search;
 
-namespace Jarvis.Server.Assistant.Prompting;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The integrations that are not set up. Their tools are not listed for a model. The gate still decides on a call.</summary>
 internal sealed class MissingIntegrations(params IReadOnlyList<Integration> integrations)

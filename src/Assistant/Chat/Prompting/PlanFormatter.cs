@@ -1,9 +1,9 @@
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Gate;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Assistant.Prompting;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Describes a pending approval to a model with the plan that the user sees. Never includes the approval id. Most of a

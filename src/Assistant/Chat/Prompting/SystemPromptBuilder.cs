@@ -1,17 +1,14 @@
 using System.Globalization;
 using System.Text;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Investigation.Lab;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Hosting;
 
-namespace Jarvis.Server.Assistant.Prompting;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Builds the system prompt from the rules, the cluster state, memories and the conversation summary.

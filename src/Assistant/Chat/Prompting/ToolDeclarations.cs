@@ -1,15 +1,12 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Prompting;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// The tools that a model is told about. Every request repeats them, so only a few are declared with a schema. Common

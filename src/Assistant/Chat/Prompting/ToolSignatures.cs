@@ -1,8 +1,8 @@
 using System.Text.Json;
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.ToolResults;
 
-namespace Jarvis.Server.Assistant.Prompting;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Describes undeclared tools to a model as text, which is far shorter than a JSON schema. An asterisk marks a required argument.</summary>
 internal static class ToolSignatures

@@ -1,9 +1,7 @@
 using System.Collections.Frozen;
 using System.Globalization;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.StandingRequests.Conditions;
 
-namespace Jarvis.Server.Assistant.StandingRequests;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The condition in a message such as "tell me if db goes over 90%". Every word must be accounted for.</summary>
 internal sealed record ConditionPhrase(StandingCondition Condition, int? Percent)

@@ -1,9 +1,8 @@
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Notifications.Outbox;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Assistant.StandingRequests;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Says where a reminder or report will appear.</summary>
 internal sealed class DeliveryDescriber(PersonalMessagePublisher publisher)

@@ -1,8 +1,8 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications.Outbox;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Assistant.StandingRequests;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Sends a reminder to the feed and the channels. It needs no conversation, because its owner can be automation.</summary>
 internal sealed class ReminderPublisher(

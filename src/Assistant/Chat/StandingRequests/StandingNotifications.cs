@@ -1,7 +1,7 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Assistant.StandingRequests;
+namespace Jarvis.Assistant.Chat;
 
 internal static class StandingNotifications
 {

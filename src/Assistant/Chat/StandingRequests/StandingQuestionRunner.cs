@@ -1,17 +1,10 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Matching;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels;
-using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.LanguageModels.Spending;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Assistant.StandingRequests;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Answers the question of a standing request in its conversation. The turn is a question, so the gate refuses every

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Assistant.StandingRequests;
+namespace Jarvis.Assistant.Chat;
 
 [JsonConverter(typeof(CamelCaseEnumConverter<StandingRequestKind>))]
 public enum StandingRequestKind

@@ -1,10 +1,8 @@
-using Jarvis.Server.Assistant.StandingRequests.Conditions;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Assistant.StandingRequests;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// A user's request for a report. It has a <see cref="Condition"/> or a <see cref="Schedule"/>, or is a reminder, which has

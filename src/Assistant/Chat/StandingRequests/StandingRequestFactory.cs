@@ -1,13 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.StandingRequests.Conditions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Scheduling;
 
-namespace Jarvis.Server.Assistant.StandingRequests;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The arguments that both kinds of standing request have.</summary>
 internal sealed record RequestTerms(string? Question, string? Until, string? TimeZone);

@@ -1,15 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Calls;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.StandingRequests.Conditions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.StandingRequests;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Parses the messages that set or cancel standing requests.</summary>
 internal static partial class StandingRequestParser

@@ -1,10 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.StandingRequests.Conditions;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Assistant.StandingRequests;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Adds, lists and cancels the standing requests of a caller's account. No other account can reach them.</summary>
 internal sealed class StandingRequestService(

@@ -1,13 +1,10 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.StandingRequests.Conditions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Assistant.StandingRequests;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Tools for the standing requests of the calling user.</summary>
 internal sealed class StandingRequestTools(

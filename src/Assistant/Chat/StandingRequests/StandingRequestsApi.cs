@@ -1,9 +1,8 @@
 using System.Security.Claims;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Assistant.StandingRequests;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// The endpoints that list and cancel a user's own standing requests and reminders. They work for viewers, and while the

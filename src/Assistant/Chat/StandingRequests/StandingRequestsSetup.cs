@@ -1,8 +1,6 @@
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.StandingRequests;
+namespace Jarvis.Assistant.Chat;
 
 internal static class StandingRequestsSetup
 {

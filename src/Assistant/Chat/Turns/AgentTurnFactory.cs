@@ -1,14 +1,9 @@
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.Search;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Search;
 using Microsoft.Extensions.AI;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Prepares the agent loop's input: the system prompt, the tools and a history that fits the model.</summary>
 internal sealed class AgentTurnFactory(

@@ -1,7 +1,6 @@
-using Jarvis.Server.Assistant.Conversations;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A short text for a conversation's voice clients, and the approvals to ask for after it. Never raw tool output.</summary>
 internal sealed record ChatAnnouncement(string Text, IReadOnlyList<string> ApprovalIds);

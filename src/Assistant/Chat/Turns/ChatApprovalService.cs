@@ -1,12 +1,7 @@
+using Jarvis.Automation.Jobs;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Automation.Jobs;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Applies a user's "yes" or "no" to the approval requests of a conversation. Code recognizes the reply; no model is

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Classifies the safety gate's channels.</summary>
 internal static class ChatChannels

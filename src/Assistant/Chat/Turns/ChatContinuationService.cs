@@ -1,15 +1,10 @@
 using System.Globalization;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.LanguageModels;
-using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.Platform.Callers;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Calls the model again when the actions of its answer have ended, until the request is done. If the model cannot

@@ -1,14 +1,8 @@
+using Jarvis.Automation.Schedules;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
-using Jarvis.Server.Assistant.Matching;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A user's message, its intent and the context in which it was parsed.</summary>
 internal sealed record ParsedMessage(

@@ -1,14 +1,8 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Clusters.State;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// A user's message and its context. <c>From</c> replaces that line and all later lines. <c>SingleResponse</c> means

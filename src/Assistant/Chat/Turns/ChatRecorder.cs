@@ -1,9 +1,7 @@
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Loop;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Stores questions and answers so that the history stays valid for every provider.</summary>
 internal sealed class ChatRecorder(ConversationStore conversationStore, ChatRunRegistry runs)

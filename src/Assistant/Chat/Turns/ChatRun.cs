@@ -1,9 +1,8 @@
 using System.Runtime.CompilerServices;
 using System.Text;
 using System.Threading.Channels;
-using Jarvis.Server.Assistant.Loop;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>An event of a run, with the cursor from which to resume reading.</summary>
 public sealed record RunEvent(string RunId, long Cursor, TurnEvent Happened);

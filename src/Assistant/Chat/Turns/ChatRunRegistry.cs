@@ -1,8 +1,7 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The kind of change to a conversation.</summary>
 public enum ChatChangeKind

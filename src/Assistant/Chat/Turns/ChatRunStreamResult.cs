@@ -2,11 +2,10 @@ using System.Buffers;
 using System.Buffers.Text;
 using System.Reflection;
 using System.Text.Json;
-using Jarvis.Server.Assistant.Loop;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Http.Metadata;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Streams the events of a chat run as Server-Sent Events, starting after a cursor.</summary>
 internal sealed class ChatRunStreamResult(ChatRun run, long cursor) : IResult, IEndpointMetadataProvider

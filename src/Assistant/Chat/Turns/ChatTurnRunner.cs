@@ -1,14 +1,10 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.Spending;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Runs the agent loop for a chat turn, stores the answer and hands over the calls that outlast it.</summary>
 internal sealed class ChatTurnRunner(

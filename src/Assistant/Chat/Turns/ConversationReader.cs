@@ -1,6 +1,4 @@
-using Jarvis.Server.Assistant.Conversations;
-
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Reads a conversation together with its running answer. An answer is either one of the lines or reported as running,

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Assistant.Intents;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Holds the dialog context of each conversation, such as what "it" refers to. Not kept across restarts.</summary>
 internal sealed class DialogueContextStore(TimeProvider time)

@@ -1,11 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Creates the safety gate's context for a chat message, which records what the user requested.</summary>
 internal sealed class GateTurnFactory(LiveClusters clusters, HomeDeviceDirectory homeDevices)

@@ -1,11 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Answers "update postgres" without a model, if the parser has no action for it.</summary>
 internal static class GuestUpdateOffer

@@ -1,9 +1,8 @@
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Maintenance.Updates;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Replaces the offer of a guest update with the cause, if the guest's configuration rules the update out.</summary>
 internal sealed class GuestUpdateOfferCheck(LiveClusters clusters, GuestUpdateObstacles obstacles)

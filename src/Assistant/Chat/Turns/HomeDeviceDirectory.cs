@@ -1,9 +1,8 @@
+using Jarvis.Connections.Cameras;
+using Jarvis.Connections.Home;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Cameras;
-using Jarvis.Server.Home;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Connects the chat to the smart home and the cameras.</summary>
 internal sealed class HomeDeviceDirectory(

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// A channel on which a plan reaches the user after its answer, and may not reach them at all. A "yes" on that channel

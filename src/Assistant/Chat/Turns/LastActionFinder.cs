@@ -1,17 +1,12 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Automation.Jobs;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Automation.Jobs;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Operations;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Finds the action that "undo that" refers to. It reads the stored tool calls of the conversation, which exist

@@ -1,14 +1,10 @@
 using System.Text.Json;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Maintenance.GuestChanges;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Automation.GuestChanges;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The report of a call that has ended.</summary>
 /// <param name="Text">The text for the conversation.</param>

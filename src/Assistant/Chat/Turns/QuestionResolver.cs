@@ -1,9 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Apps;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Matching;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Completes the parser's result before a model is chosen: with a clear read, or by an intent source.</summary>
 internal sealed class QuestionResolver(

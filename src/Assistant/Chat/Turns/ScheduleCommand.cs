@@ -1,11 +1,9 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Automation.Schedules;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// A request to pause, resume or delete schedules, such as "pause the nightly snapshot of web". Every word must

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The words that select a schedule by its timing, such as "nightly", "sunday" and "3:00".</summary>
 internal static partial class TimingWords

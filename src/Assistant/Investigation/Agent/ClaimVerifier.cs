@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Checks a model's quotations against the sources that it was given.</summary>
 internal static class ClaimVerifier

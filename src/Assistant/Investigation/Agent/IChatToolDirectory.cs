@@ -1,7 +1,7 @@
 using Jarvis.Safety;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>How a model finds and calls the chat's tools. Each filter selects the tools that the model is told about.</summary>
 internal interface IChatToolDirectory

@@ -1,6 +1,6 @@
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Writes the cause to an incident that is still open, which also updates its notification.</summary>
 internal sealed class IncidentCausePublisher(IncidentStore incidents)

@@ -1,11 +1,10 @@
 using System.Security.Claims;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>An incident's running or latest investigation, or null if it has none.</summary>
 public sealed record InvestigationResponse(InvestigationResult? Investigation);

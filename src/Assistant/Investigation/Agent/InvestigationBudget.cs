@@ -1,6 +1,6 @@
-using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Connections.LanguageModels;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Tracks the tool calls, time, cost and context that one investigation may still use.</summary>
 internal sealed class InvestigationBudget(InvestigationOptions options, ModelCard card, int outputTokens)

@@ -1,12 +1,9 @@
 using System.Data.Common;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The steps of an investigation that need no model: the incident, the diagnosis and earlier incidents.</summary>
 internal sealed class InvestigationEvidenceReader(

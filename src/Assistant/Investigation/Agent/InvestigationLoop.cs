@@ -1,10 +1,7 @@
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.LanguageModels.Spending;
+using Jarvis.Connections.LanguageModels;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>One conversation in which a model reads until it reports or reaches a limit.</summary>
 internal sealed class InvestigationLoop

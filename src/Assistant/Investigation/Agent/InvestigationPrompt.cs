@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The messages that an investigation sends to the model.</summary>
 internal static class InvestigationPrompt

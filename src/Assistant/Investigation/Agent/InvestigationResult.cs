@@ -1,11 +1,10 @@
 using System.Text.Json.Serialization;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>A running or finished investigation. Its text comes from logs and a model, so it is untrusted.</summary>
 public sealed record InvestigationResult

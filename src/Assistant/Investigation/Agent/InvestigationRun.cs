@@ -1,8 +1,7 @@
+using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Monitoring.Incidents;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The state of one investigation. One task writes it, and any thread may read <see cref="Result"/>.</summary>
 internal sealed class InvestigationRun(string id, DiagnosisRequest subject, Caller caller, DateTimeOffset startedAt)

@@ -1,8 +1,7 @@
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Registers the services that investigate incidents and questions.</summary>
 internal static class InvestigationSetup

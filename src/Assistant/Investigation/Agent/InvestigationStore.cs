@@ -1,10 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Stores the latest investigation of each incident, up to a fixed number.</summary>
 internal sealed class InvestigationStore(AppDb db)

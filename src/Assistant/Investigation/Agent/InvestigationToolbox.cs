@@ -1,14 +1,14 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>An investigation's access to the safety gate: it runs reads and previews fixes, and changes nothing.</summary>
 internal sealed class InvestigationToolbox(SafetyKernel kernel, IChatToolDirectory chatTools, TimeProvider time)

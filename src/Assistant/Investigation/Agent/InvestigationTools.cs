@@ -1,12 +1,10 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The tool that investigates a why-question.</summary>
 internal sealed class InvestigationTools(

@@ -1,15 +1,13 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Threading.Channels;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Monitoring;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Investigates incidents in the background. Remediation neither waits for it nor depends on it.</summary>
 internal sealed partial class InvestigationWorker(

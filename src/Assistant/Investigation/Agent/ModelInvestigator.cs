@@ -1,10 +1,9 @@
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.Monitoring.Incidents;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Lets a model continue an investigation, and turns its answer into a verified report.</summary>
 internal sealed class ModelInvestigator(

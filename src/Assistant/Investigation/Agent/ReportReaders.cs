@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The users who could have read everything that a model has read, and may therefore read what it wrote.</summary>
 /// <param name="MinRole">The lowest role.</param>

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Connections.LanguageModels;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Converts tool results to plain lines, so that JSON escaping cannot make a true quotation differ.</summary>
 internal static class SourceText

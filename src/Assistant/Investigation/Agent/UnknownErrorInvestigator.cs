@@ -1,17 +1,13 @@
 using System.Security.Cryptography;
 using System.Text;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Monitoring;
-using Jarvis.Server.Monitoring.Patrol;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Investigation.Agent;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Has a model investigate the most frequent journal error that is not in the catalog, at most once a day.</summary>
 internal sealed class UnknownErrorInvestigator(

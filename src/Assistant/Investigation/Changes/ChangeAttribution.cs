@@ -1,10 +1,8 @@
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using TaskState = Jarvis.Server.Clusters.State.TaskState;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The time and the user of a configuration change, as far as the cluster log or a task reports them.</summary>
 internal sealed partial record ChangeAttribution(DateTimeOffset At, DateTimeOffset? NotBefore, string? User)

@@ -1,8 +1,7 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 internal enum ChangeEntryKind
 {

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>
 /// <c>Vmid</c> selects a guest, together with the reboots and package upgrades of its node. <c>Node</c> selects a node,

@@ -1,13 +1,11 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Http;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Reads configurations, task lists and the cluster log from Proxmox, with one call each.</summary>
 internal sealed class ChangeSourceReader(ClusterReaders readers)
@@ -47,7 +45,7 @@ internal sealed class ChangeSourceReader(ClusterReaders readers)
 
         return
             GetNode(snapshot, subject) is { } node
-            && snapshot.Node(node)?.Status is not Clusters.State.NodeStatus.Online
+            && snapshot.Node(node)?.Status is not NodeStatus.Online
             ? $"Node {node} is not online."
             : null;
     }
@@ -147,7 +145,7 @@ internal sealed class ChangeSourceReader(ClusterReaders readers)
     {
         if (subject.Vmid is { } vmid && config.ValueKind is JsonValueKind.Object)
         {
-            cluster.Ledger.Recognize(vmid, Jarvis.Proxmox.GuestConfig.FromJson(config).Settings);
+            cluster.Ledger.Recognize(vmid, GuestConfig.FromJson(config).Settings);
         }
 
         return ConfigNormalizer.Normalize(subject.Kind, config);

@@ -1,14 +1,12 @@
 using System.Data.Common;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.GuestChanges;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestChanges.History;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Formatting;
-using Upid = Jarvis.Proxmox.Upid;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Joins configuration versions, Proxmox's task lists, the event log and the changes inside guests.</summary>
 internal sealed class ChangeTimeline(

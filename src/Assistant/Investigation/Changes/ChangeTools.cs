@@ -1,10 +1,10 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 internal sealed class ChangeTools(ChangeTimeline timeline, TargetResolver resolver, TimeProvider clock)
 {

@@ -1,10 +1,8 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 internal static class ChangesApi
 {

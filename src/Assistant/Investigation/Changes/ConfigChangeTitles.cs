@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Gives the change of a guest's configuration a title, such as "Disk added".</summary>
 internal static class ConfigChangeTitles

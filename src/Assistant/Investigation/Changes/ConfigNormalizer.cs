@@ -1,9 +1,9 @@
 using System.Collections.Frozen;
 using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Converts a Proxmox response to settings that are stable between reads and contain no secrets.</summary>
 internal static class ConfigNormalizer

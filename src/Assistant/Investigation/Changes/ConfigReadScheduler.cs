@@ -1,9 +1,9 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Scheduling;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>
 /// Chooses which configurations of a cluster to read next: first those with a sign of a change in the polled state or

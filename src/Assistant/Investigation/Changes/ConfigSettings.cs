@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>
 /// A configuration as flat key-value pairs. The keys of interfaces and storages have the form <c>SECTION/OPTION</c>,

@@ -1,7 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The values are stored in the database.</summary>
 internal enum ConfigKind

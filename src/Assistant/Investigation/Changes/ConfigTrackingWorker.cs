@@ -1,9 +1,8 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Records configuration versions with the spare calls of the polling budget, and applies the retention.</summary>
 internal sealed class ConfigTrackingWorker(

@@ -1,7 +1,7 @@
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Stores configuration versions in <c>jarvis.db</c>. It does not filter by scope.</summary>
 internal sealed class ConfigVersionStore(AppDb db) : IGuestData

@@ -1,7 +1,7 @@
-using Jarvis.Server.Automation.GuestChanges.History;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.GuestChanges;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Lists the changes inside guests. Viewers read the timeline, so an entry has no path, script or output.</summary>
 internal static class GuestChangeEntries

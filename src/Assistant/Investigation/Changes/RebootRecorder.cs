@@ -1,10 +1,8 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Investigation.Diagnosis.Reboots;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Classifies each new boot once, for the change timeline and the event log.</summary>
 internal sealed class RebootRecorder(RebootReader reader, ConfigVersionStore store, EventLog events, TimeProvider clock)

@@ -1,12 +1,10 @@
 using System.Data.Common;
 using System.Text.Json;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Caller = Jarvis.Safety.Caller;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Stores the changes that tools report, unless a version of a polled configuration already shows them.</summary>
 internal sealed partial class SettingChangeLog(

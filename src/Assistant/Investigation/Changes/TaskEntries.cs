@@ -1,13 +1,11 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using TaskState = Jarvis.Server.Clusters.State.TaskState;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Converts tasks, and the migrations and restarts that the poller observed, to timeline entries.</summary>
 internal static class TaskEntries

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Converts stored configuration versions to timeline entries.</summary>
 internal static class VersionEntries

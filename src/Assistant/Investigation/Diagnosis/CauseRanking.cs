@@ -1,7 +1,4 @@
-using Jarvis.Server.Investigation.Diagnosis.Measurements;
-using Jarvis.Server.Investigation.Diagnosis.Rules;
-
-namespace Jarvis.Server.Investigation.Diagnosis;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Weighs the causes that the rules find in logs and records against those that the measurements support.</summary>
 internal static class CauseRanking

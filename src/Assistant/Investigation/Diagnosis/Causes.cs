@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Investigation.Diagnosis;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The causes that a diagnosis can name. The values are part of the API.</summary>
 internal static class Causes

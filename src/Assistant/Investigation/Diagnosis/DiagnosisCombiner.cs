@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>
 /// A complaint can be about an earlier time, such as the last boot, or about the present. Both are diagnosed, and one of

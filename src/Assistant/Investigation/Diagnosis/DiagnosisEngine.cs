@@ -1,11 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Investigation.Changes;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Investigation.Diagnosis.Measurements;
-using Jarvis.Server.Investigation.Diagnosis.Rules;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Investigation.Diagnosis;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Takes the measurements from the facts of a fault, and then looks for its cause. It reads nothing itself.</summary>
 internal static class DiagnosisEngine

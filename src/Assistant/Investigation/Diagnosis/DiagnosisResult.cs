@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Investigation.Diagnosis;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The result of a diagnosis without a model. Its text may quote logs, so it is untrusted.</summary>
 /// <param name="Cluster">The cluster's key.</param>

@@ -1,16 +1,8 @@
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Journal;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Investigation.Changes;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Investigation.Diagnosis;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Collects the facts of a fault from a live cluster and passes them to <see cref="DiagnosisEngine"/>.</summary>
 internal sealed class DiagnosisService(

@@ -1,8 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Investigation.Diagnosis.Reboots;
 
-namespace Jarvis.Server.Investigation.Diagnosis;
+namespace Jarvis.Assistant.Investigation;
 
 internal static class DiagnosisSetup
 {

@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Investigation.Diagnosis.Rules;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Writes the facts of a fault as the lines that the checks of known errors match. Their forms are documented.</summary>
 internal static class FactLines

@@ -1,14 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Investigation.Changes;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Investigation.Diagnosis.Measurements;
-using Jarvis.Server.Investigation.Diagnosis.Reboots;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>A fault with the facts that are related to it. This is the input of the rules.</summary>
 internal sealed record FaultCase(FaultFacts Facts, ErrorCatalog Catalog, Symptom Symptom, DateTimeOffset At)

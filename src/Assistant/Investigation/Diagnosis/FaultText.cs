@@ -1,10 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Investigation.Diagnosis.Reboots;
-using Jarvis.Server.Investigation.Diagnosis.Rules;
 
-namespace Jarvis.Server.Investigation.Diagnosis;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The sentences of a diagnosis that do not come from a rule.</summary>
 internal static class FaultText

@@ -1,11 +1,10 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Capacity.HighAvailability;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Capacity;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Investigation.Diagnosis;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>What was observed. A cause is reported only if it can produce the symptom.</summary>
 [JsonConverter(typeof(CamelCaseEnumConverter<Symptom>))]

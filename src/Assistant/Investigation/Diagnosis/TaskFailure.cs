@@ -1,10 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Investigation.Diagnosis.Rules;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The errors of a failed task. For a backup job, only the part of the log about one guest is used.</summary>
 /// <param name="Task">The failed task.</param>

@@ -1,9 +1,9 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Investigation.Lab;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Writes the lab record as Markdown. No cell can add a row, a heading, an image or HTML.</summary>
 internal sealed partial class LabMarkdown

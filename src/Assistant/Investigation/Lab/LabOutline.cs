@@ -1,10 +1,8 @@
-using Jarvis.Server.Apps.Catalog;
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Investigation.Lab;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>
 /// The short form of the lab record, for a model's prompt. It has no untrusted text, so it does not taint a turn: an app

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Investigation.Lab;
+namespace Jarvis.Assistant.Investigation;
 
 public enum LabPart
 {

@@ -1,15 +1,11 @@
 using System.Data.Common;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Backups.Alerts;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Investigation.Changes;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Platform.Core;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Investigation.Lab;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>
 /// Collects the lab record within the caller's scope, from what other features keep current. It queries a guest only if

@@ -1,14 +1,10 @@
 using System.Globalization;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Investigation.Changes;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Investigation.Lab;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>A guest with what is known about it. The profile is null until its configuration has been read.</summary>
 internal sealed record LabGuest(GuestView View, GuestProfile? Profile, IReadOnlyList<string> Addresses);

@@ -1,11 +1,10 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Investigation.Lab;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>A page of the lab record. <c>Link</c> is the path at which a user can read and download all of it.</summary>
 public sealed record LabRecordPage(

@@ -3,12 +3,10 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.WebSockets;
 using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Cameras.Frigate;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>A request to Frigate or its MQTT broker failed. The message can be shown to users.</summary>
 internal sealed class NvrException(string reason, HttpStatusCode? status = null) : Exception(reason)

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Cameras.Frigate;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>
 /// An object that a camera tracks or has tracked, normalized across Frigate versions and across MQTT and HTTP.

@@ -1,12 +1,12 @@
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Outbound;
 using MQTTnet;
 using MQTTnet.Exceptions;
 using MQTTnet.Protocol;
 
-namespace Jarvis.Server.Cameras.Frigate;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>
 /// An MQTT message from Frigate. A retained message was published earlier and says nothing about the current state.

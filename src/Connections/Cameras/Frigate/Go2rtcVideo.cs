@@ -3,9 +3,8 @@ using System.Net;
 using System.Net.WebSockets;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Cameras.Streaming;
 
-namespace Jarvis.Server.Cameras.Frigate;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>A control message to or from go2rtc.</summary>
 internal sealed record Go2rtcMessage(string Type, string? Value);

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cameras.Frigate;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>A connection to one Frigate server, valid until the settings change.</summary>
 internal sealed class NvrConnection : IDisposable

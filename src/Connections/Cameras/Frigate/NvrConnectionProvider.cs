@@ -1,8 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 
-namespace Jarvis.Server.Cameras.Frigate;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>Provides the connection to the configured Frigate server, or else to the demo's.</summary>
 internal sealed class NvrConnectionProvider(

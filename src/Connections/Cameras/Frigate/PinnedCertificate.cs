@@ -1,9 +1,9 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cameras.Frigate;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>
 /// Validates a server certificate against the fingerprint that an administrator pinned or, without one, against the

@@ -2,11 +2,10 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Cameras.Streaming;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>
 /// Serves camera images and video. Clients get them only through this server, never directly from Frigate.

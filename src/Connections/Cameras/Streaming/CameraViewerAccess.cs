@@ -1,8 +1,7 @@
 using System.Security.Claims;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Sessions;
+using Jarvis.Platform.Auth;
 
-namespace Jarvis.Server.Cameras.Streaming;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>Ties camera URLs and streams to the viewer's session.</summary>
 internal sealed class CameraViewerAccess(SignedUrlService signedUrls, SessionService sessions)

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Cameras.Streaming;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>
 /// Caches the latest clips in temporary files. Since 0.15, Frigate streams clips without a content length, but players

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace Jarvis.Server.Cameras.Streaming;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>A self-contained segment of a live video.</summary>
 /// <param name="Bytes">The unmodified data.</param>

@@ -1,9 +1,8 @@
 using System.Globalization;
 using System.Text;
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cameras.Streaming;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>A segment of live video that starts with a keyframe.</summary>
 internal sealed record HlsSegment(long Number, double Seconds, byte[] Bytes);

@@ -1,6 +1,4 @@
-using Jarvis.Server.Cameras.Frigate;
-
-namespace Jarvis.Server.Cameras.Streaming;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>
 /// Serves live video over HLS for browsers that cannot play a stream. All HLS viewers of a camera share one

@@ -1,6 +1,4 @@
-using Jarvis.Server.Cameras.Frigate;
-
-namespace Jarvis.Server.Cameras.Streaming;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>
 /// Buffers the last seconds of a camera's video, which each viewer reads at its own pace. A viewer that falls behind

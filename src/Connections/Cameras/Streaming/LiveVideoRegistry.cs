@@ -2,10 +2,9 @@ using System.Net;
 using System.Net.WebSockets;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cameras.Streaming;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>
 /// Shares one go2rtc video stream per camera among all viewers. A slow viewer loses fragments and does not delay the

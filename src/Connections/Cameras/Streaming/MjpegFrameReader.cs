@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace Jarvis.Server.Cameras.Streaming;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>
 /// Splits an MJPEG stream into frames by parsing the JPEG markers, because Frigate sends no content lengths. Data

@@ -1,8 +1,7 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cameras.Streaming;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>A frame of a live view, with its sequence number.</summary>
 internal sealed record MjpegFrame(long Number, ReadOnlyMemory<byte> Jpeg);

@@ -1,6 +1,4 @@
-using Jarvis.Server.Cameras.Frigate;
-
-namespace Jarvis.Server.Cameras.Streaming;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>A camera stream shared by its viewers. It is closed when the last viewer leaves.</summary>
 internal abstract class SharedStream : IDisposable

@@ -1,6 +1,4 @@
-using Jarvis.Server.Cameras.Frigate;
-
-namespace Jarvis.Server.Cameras.Visitors;
+namespace Jarvis.Connections.Cameras;
 
 /// <summary>A person whom a camera detected.</summary>
 /// <param name="Detection">The latest state of the detection.</param>

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Like <see cref="Rows{T}"/>. If rows are omitted, <c>TotalsByStatus</c> counts all rows by status.</summary>
 public sealed record CountedRows<T>(

@@ -1,9 +1,8 @@
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A node to query, for itself or on behalf of its cluster or a guest.</summary>
 internal sealed record FanOutTarget(LiveCluster Cluster, string Node)

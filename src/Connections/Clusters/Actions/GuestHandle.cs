@@ -1,13 +1,11 @@
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.State;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A guest together with its cluster and API client.</summary>
 internal sealed record GuestHandle(LiveCluster Cluster, GuestView Guest, ProxmoxClient Client)
 {
-    public Jarvis.Proxmox.ApiGuestType Type => Guest.GetApiType();
+    public ApiGuestType Type => Guest.GetApiType();
 
     public int Vmid => Guest.Vmid;
 
@@ -21,5 +19,5 @@ internal sealed record GuestHandle(LiveCluster Cluster, GuestView Guest, Proxmox
     public string DisplayName => $"{Guest.DisplayName} on {Guest.Node}";
 
     /// <summary>Returns the identity of the guest with this configuration, which differs for a later guest with the VMID.</summary>
-    public string GetIdentity(Jarvis.Proxmox.GuestConfig config) => Cluster.Ledger.GetIdentity(Vmid, config.Settings);
+    public string GetIdentity(GuestConfig config) => Cluster.Ledger.GetIdentity(Vmid, config.Settings);
 }

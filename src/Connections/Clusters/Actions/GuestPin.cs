@@ -1,7 +1,6 @@
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Identity;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The guest of a run was deleted or replaced. It is no error of one command, so no loop may retry it, and the run ends.

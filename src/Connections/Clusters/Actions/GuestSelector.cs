@@ -1,9 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Selects guests. A guest must match every filter that is set.</summary>
 public sealed record GuestSelector(

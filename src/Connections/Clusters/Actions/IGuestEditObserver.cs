@@ -1,8 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Is called around each request with which a tool can change a guest's configuration.</summary>
 internal interface IGuestEditObserver

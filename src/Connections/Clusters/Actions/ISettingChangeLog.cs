@@ -1,7 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Adds the settings that a tool has changed to the change timeline. It never fails the action.</summary>
 internal interface ISettingChangeLog

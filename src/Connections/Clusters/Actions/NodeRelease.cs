@@ -1,6 +1,6 @@
 using Jarvis.Proxmox;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The Proxmox VE release of a node. Nodes of one cluster differ during an upgrade.</summary>
 internal static class NodeRelease

@@ -1,10 +1,8 @@
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Scheduling;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Describes a schedule that Proxmox runs. It follows the nodes' time zone, which need not be the user's.</summary>
 internal static class NodeSchedule

@@ -1,9 +1,8 @@
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A read that improves a plan but must not prevent it. A slow storage can take longer than the whole plan may.</summary>
 internal static class OptionalPlanRead

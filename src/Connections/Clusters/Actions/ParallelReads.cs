@@ -1,6 +1,4 @@
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads many nodes or guests for a user who is waiting. The first exception ends all reads.</summary>
 internal static class ParallelReads

@@ -2,7 +2,7 @@ using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Keeps a run to its guest; see <see cref="GuestPin"/>. Commands in a guest and tasks are checked where they are sent. A

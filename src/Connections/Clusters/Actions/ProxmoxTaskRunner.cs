@@ -1,16 +1,11 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The result of a Proxmox task. The UPID is null if Proxmox performed the action synchronously.</summary>
 public partial record TaskReport(
@@ -211,7 +206,7 @@ internal sealed class ProxmoxTaskRunner(
     /// <summary>A guest that ignored the request is running too, so only its uptime shows the restart.</summary>
     private Verification CheckRestart(
         GuestHandle handle,
-        Jarvis.Proxmox.Wire.LiveGuestStatus status,
+        LiveGuestStatus status,
         DateTimeOffset requestedAt
     )
     {
@@ -301,7 +296,7 @@ internal sealed class ProxmoxTaskRunner(
             var filter = new TaskFilter
             {
                 VmId = handle.Vmid,
-                Type = handle.Type is Jarvis.Proxmox.ApiGuestType.Qemu ? "qmstart" : "vzstart",
+                Type = handle.Type is ApiGuestType.Qemu ? "qmstart" : "vzstart",
                 Since = stopTask.StartTime,
                 IncludeRunning = true,
                 Limit = 1,
@@ -318,7 +313,7 @@ internal sealed class ProxmoxTaskRunner(
         }
     }
 
-    private async Task<Jarvis.Proxmox.Wire.LiveGuestStatus> PublishStatusAsync(
+    private async Task<LiveGuestStatus> PublishStatusAsync(
         GuestHandle handle,
         CancellationToken cancellationToken
     )

@@ -1,10 +1,8 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The read-backs that several tools share. They ask the node and bypass the cache, because the statuses in Proxmox's
@@ -37,7 +35,7 @@ internal static class ReadBacks
     /// <summary>The node reports a halted VM as running, with the halt in its QMP status.</summary>
     public static Verification CheckPowerState(
         GuestHandle handle,
-        Jarvis.Proxmox.Wire.LiveGuestStatus status,
+        LiveGuestStatus status,
         string expected
     )
     {
@@ -124,7 +122,7 @@ internal static class ReadBacks
             );
         });
 
-    public static Task<Jarvis.Proxmox.Wire.LiveGuestStatus> ReadStatusAsync(
+    public static Task<LiveGuestStatus> ReadStatusAsync(
         this GuestHandle handle,
         CancellationToken cancellationToken
     ) => handle.Client.GetGuestStatusNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The Proxmox tasks of the runs in progress, by audit ID. The safety gate stores only a run's latest task.</summary>
 internal sealed class RunTasks

@@ -1,9 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>What an action has changed: its node, and the guest that it acted on, if any.</summary>
 internal sealed record ActionScope(string? Node, int? Vmid = null);
@@ -44,7 +42,7 @@ internal sealed class TargetRefresher(TimeProvider time)
     }
 
     /// <summary>Publishes a guest status that the caller has just read from the guest's node.</summary>
-    public Task PublishAsync(LiveCluster cluster, ProxmoxClient client, Jarvis.Proxmox.Wire.LiveGuestStatus confirmed)
+    public Task PublishAsync(LiveCluster cluster, ProxmoxClient client, LiveGuestStatus confirmed)
     {
         cluster.ConfirmedStates.AddGuest(confirmed, time.GetUtcNow());
         return PublishAsync(cluster, client);
@@ -71,7 +69,7 @@ internal sealed class TargetRefresher(TimeProvider time)
         client.Forget();
         var online = (await client.GetResourcesAsync(TimeSpan.Zero, cancellationToken))
             .Where(r =>
-                cluster.Current.Node(r.Node ?? "") is { Status: Jarvis.Server.Clusters.State.NodeStatus.Online }
+                cluster.Current.Node(r.Node ?? "") is { Status: NodeStatus.Online }
             )
             .ToList();
         var listed = online.FindAll(r => r is { Type: "qemu" or "lxc", VmId: not null });
@@ -122,7 +120,7 @@ internal sealed class TargetRefresher(TimeProvider time)
 
                 break;
             case { Node: { } node, VmId: { } vmid }:
-                var type = row.Type == "lxc" ? Jarvis.Proxmox.ApiGuestType.Lxc : Jarvis.Proxmox.ApiGuestType.Qemu;
+                var type = row.Type == "lxc" ? ApiGuestType.Lxc : ApiGuestType.Qemu;
                 var guest = await client.GetGuestStatusNowAsync(node, type, vmid, cancellationToken);
                 // Pinning a power state that the list has already would only delay the news of a crash.
                 var keepsListedStatus = guest.Status == row.Status || guest.QmpStatus == "prelaunch";

@@ -1,13 +1,9 @@
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Looks up the cluster, node or guest for tool arguments that the safety gate has resolved.</summary>
 internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader facts, ClusterReaders readers)
@@ -78,7 +74,7 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
 
     /// <summary>Reads the guest's current status from its node.</summary>
     /// <exception cref="WrongStateException">The guest is locked by another operation.</exception>
-    public static async Task<Jarvis.Proxmox.Wire.LiveGuestStatus> RequireUnlockedAsync(
+    public static async Task<LiveGuestStatus> RequireUnlockedAsync(
         GuestHandle handle,
         CancellationToken cancellationToken
     )

@@ -1,9 +1,9 @@
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Clusters.Actions;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Notices that a copy of disks is about to fill an LVM-thin pool, which would damage the file systems of all guests on
@@ -72,7 +72,7 @@ internal sealed class ThinPoolGuard(ProxmoxClient client, IReadOnlyList<StorageV
 
     private async Task<string?> FindShortageAsync(StorageView pool, CancellationToken cancellationToken)
     {
-        Proxmox.Wire.LiveStorageStatus status;
+        LiveStorageStatus status;
         try
         {
             status = await client.GetStorageNowAsync(pool.Node!, pool.Name, cancellationToken);

@@ -1,13 +1,11 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.Activities;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>An action and the IDs of its <c>run.ended</c> events. A running action has none.</summary>
 internal sealed record RecordedAction(ActionRecord Record, IReadOnlyList<long> EventIds);

@@ -1,9 +1,8 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.Activities;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Fills in the templates of a <see cref="PhraseAttribute"/>, and puts the result in the tense of its status.</summary>
 internal static partial class ActionPhrases

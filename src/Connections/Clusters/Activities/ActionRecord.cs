@@ -1,8 +1,7 @@
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Activities;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>One run of a tool above GREEN. It is stored as the data of the run's <c>run.ended</c> event.</summary>
 internal sealed record ActionRecord

@@ -4,9 +4,8 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
 
-namespace Jarvis.Server.Clusters.Activities;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Builds the record of a run from its rows in the audit log.</summary>
 internal sealed class ActionRecordReader(IServiceProvider services, RunTasks runTasks)

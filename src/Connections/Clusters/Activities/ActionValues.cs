@@ -2,13 +2,10 @@ using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.Activities;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A target of a call, as the audit log lists it.</summary>
 internal sealed record ActionTarget(string Kind, string Id, string? Name, string? Cluster)

@@ -1,9 +1,9 @@
 using System.Security.Claims;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Clusters.Activities;
+namespace Jarvis.Connections.Clusters;
 
 internal static class ActivityApi
 {

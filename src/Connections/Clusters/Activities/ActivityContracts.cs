@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Clusters.Activities;
+namespace Jarvis.Connections.Clusters;
 
 [JsonConverter(typeof(CamelCaseEnumConverter<ActivityStatus>))]
 internal enum ActivityStatus

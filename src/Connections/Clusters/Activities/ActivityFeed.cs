@@ -1,11 +1,9 @@
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Events;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using AccountStore = Jarvis.Server.Auth.Accounts.AccountStore;
-using TaskState = Jarvis.Server.Clusters.State.TaskState;
 
-namespace Jarvis.Server.Clusters.Activities;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads the event log as one row per action.</summary>
 internal sealed class ActivityFeed(

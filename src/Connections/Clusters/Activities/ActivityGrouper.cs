@@ -1,8 +1,8 @@
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Proxmox;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.Activities;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The cause that the events of one row share. With neither an action nor a task, it is an event or a request.</summary>
 internal sealed record ActivityCause(string Id, ActionRecord? Action = null, ObservedTask? Task = null);

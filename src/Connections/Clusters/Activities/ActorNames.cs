@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.Activities;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Names the callers of the safety gate for users.</summary>
 internal static class ActorNames

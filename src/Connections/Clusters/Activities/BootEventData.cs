@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
-namespace Jarvis.Server.Clusters.Activities;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The data of the event that explains a node's boot, which can be recorded minutes after that boot.</summary>
 internal static class BootEventData

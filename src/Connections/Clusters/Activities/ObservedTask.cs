@@ -1,9 +1,7 @@
+using Jarvis.Platform.Events;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
 
-namespace Jarvis.Server.Clusters.Activities;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A Proxmox task, as far as the event log has seen it.</summary>
 internal sealed class ObservedTask(string cluster, Upid upid, IReadOnlyList<EventRow> rows, bool isRunning)

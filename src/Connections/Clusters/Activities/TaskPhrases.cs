@@ -1,9 +1,8 @@
 using System.Collections.Frozen;
 using System.Globalization;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Activities;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>What a Proxmox task does, in the imperative, and the state changes that it explains.</summary>
 internal static class TaskPhrases

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.Dependencies;
+namespace Jarvis.Connections.Clusters;
 
 internal enum DependencyKind
 {

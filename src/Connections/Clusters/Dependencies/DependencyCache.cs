@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Dependencies;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>What earlier maps of one cluster have read.</summary>
 internal sealed class DependencyCache(TimeProvider time)

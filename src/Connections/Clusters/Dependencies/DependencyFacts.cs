@@ -1,8 +1,7 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Clusters.State;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
+using Jarvis.Proxmox;
 
-namespace Jarvis.Server.Clusters.Dependencies;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The settings of a storage that say what it depends on.</summary>
 /// <param name="Name">The storage's name.</param>

@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.State;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
+using Jarvis.Proxmox;
 
-namespace Jarvis.Server.Clusters.Dependencies;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// What depends on what in one cluster, as far as its <see cref="MapRequest"/> asked. It ignores the caller's scope, so

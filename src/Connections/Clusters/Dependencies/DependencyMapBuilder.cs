@@ -1,9 +1,6 @@
 using System.Net;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Dependencies;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Derives the dependencies from what has been read. Makes no calls.</summary>
 internal sealed class DependencyMapBuilder(DependencyFacts facts)

@@ -1,10 +1,7 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Dependencies;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads the <see cref="DependencyMap"/> around some guests. A failed read leaves a gap, and never fails the map.</summary>
 internal sealed class DependencyMapReader(

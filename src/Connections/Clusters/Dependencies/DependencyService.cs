@@ -1,9 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Clusters.Dependencies;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A resource in a list of dependencies. The name of an app is untrusted text.</summary>
 /// <param name="Type">The type of the resource.</param>

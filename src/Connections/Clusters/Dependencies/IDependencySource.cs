@@ -1,6 +1,4 @@
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Dependencies;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Adds what a feature knows, such as apps or UPSes, to the <see cref="DependencyMap"/>.</summary>
 internal interface IDependencySource

@@ -1,6 +1,4 @@
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Dependencies;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The parts of a map that need further calls to Proxmox.</summary>
 [Flags]

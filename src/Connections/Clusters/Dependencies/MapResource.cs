@@ -1,8 +1,7 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Clusters.Dependencies;
+namespace Jarvis.Connections.Clusters;
 
 [JsonConverter(typeof(CamelCaseEnumConverter<MapResourceType>))]
 public enum MapResourceType

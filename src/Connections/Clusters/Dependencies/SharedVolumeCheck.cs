@@ -1,8 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Clusters.Dependencies;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Proxmox deletes a volume without checking whether another guest has it attached.</summary>
 internal sealed class SharedVolumeCheck(DependencyMapReader maps)

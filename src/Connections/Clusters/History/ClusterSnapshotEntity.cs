@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Clusters.History;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A cluster's state at one position in the event log.</summary>
 internal sealed class ClusterSnapshotEntity

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.History;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Stores single readings, such as temperatures, in the metric history. Each has a target of its own and uses the CPU

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.History;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The state of a cluster at a past time. <c>ObservedFrom</c> is the time of the baseline that it was reconstructed

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.History;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The values of one group of targets during one span of a level.</summary>
 internal sealed record ImportedChunk(HistoryLevel Level, long Start, int Part, ushort[] Values);

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.History;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// A resolution level of the history: the step in seconds, the points per chunk, and the retention in seconds.

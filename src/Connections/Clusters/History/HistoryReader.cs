@@ -1,8 +1,8 @@
 using System.Buffers;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Clusters.History;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Aggregates the metrics of one target from all resolution levels that cover the requested range.</summary>
 internal sealed class HistoryReader(HistoryLevel level, int stride, long start, int points, long notBefore)

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.History;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// A metric in the history. CPU is a fraction, memory and disk are in bytes, and rates are in bytes per second.

@@ -1,6 +1,4 @@
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.History;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Converts the metrics of a cluster view to a history sample. Target names are cached.</summary>
 internal sealed class HistorySampleBuilder

@@ -1,8 +1,8 @@
 using System.Buffers;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Clusters.History;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The only writer of <c>history.db</c>.</summary>
 internal sealed class HistoryStore : IDisposable

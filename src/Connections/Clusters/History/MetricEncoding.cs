@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.History;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Encodes a metric value in 16 bits: 0 is unknown, 1 is zero, and other codes have a 6-bit exponent and a 10-bit

@@ -1,11 +1,8 @@
 using System.Data.Common;
 using System.Threading.Channels;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.History;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Stores metrics over time: every 10 s for 2 hours, every minute for 2 days, and every 15 minutes for 90 days. Data is

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.History;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>One minute of a cluster's metrics at the finest resolution, buffered until it is written.</summary>
 internal sealed class MinuteBuffer(string cluster, long start)

@@ -1,8 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.History;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// A cluster's state as stored in its first event and in hourly snapshots. Later events describe the changes. Guests

@@ -1,13 +1,10 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Realtime;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Options;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Clusters.Hubs;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Subscribes to the clusters and writes each change to every connection's own queue, so that a slow client does not
@@ -15,7 +12,7 @@ namespace Jarvis.Server.Clusters.Hubs;
 /// </summary>
 internal sealed partial class ClusterBroadcaster(
     LiveClusters clusters,
-    IHubContext<ClusterHub, IClusterClient> hub,
+    IHubContext<ClusterHub, IClusterHubClient> hub,
     IOptions<HubsOptions> options,
     HubMetrics meters,
     TimeProvider clock,

@@ -1,16 +1,14 @@
 using System.Diagnostics;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Realtime;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.SignalR;
 
-namespace Jarvis.Server.Clusters.Hubs;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary><c>/hubs/cluster</c>: the live state of the clusters.</summary>
 [Authorize, AllowScoped]
 internal sealed class ClusterHub(ClusterBroadcaster broadcaster, LiveClusters clusters)
-    : Hub<IClusterClient>,
+    : Hub<IClusterHubClient>,
         IClusterHub
 {
     // The dashboard subscribes whenever the user opens a node or a guest, so a subscription costs one token.

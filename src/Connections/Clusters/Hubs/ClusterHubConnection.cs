@@ -1,11 +1,8 @@
 using System.Threading.Channels;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Realtime;
+using Jarvis.Platform.Core;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Clusters.Hubs;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// One connection to <c>/hubs/cluster</c>, with a short queue and the loop that sends it. A slow client loses the
@@ -13,7 +10,7 @@ namespace Jarvis.Server.Clusters.Hubs;
 /// </summary>
 internal sealed class ClusterHubConnection(
     string connectionId,
-    IClusterClient client,
+    IClusterHubClient client,
     LiveClusters clusters,
     HubMetrics meters,
     CancellationToken aborted

@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.Realtime;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.Hubs;
+namespace Jarvis.Connections.Clusters;
 
 internal static class ClusterHubSetup
 {

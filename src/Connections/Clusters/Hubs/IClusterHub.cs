@@ -1,6 +1,4 @@
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Hubs;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The server methods of <c>/hubs/cluster</c> (MessagePack).</summary>
 public interface IClusterHub
@@ -18,7 +16,7 @@ public interface IClusterHub
 }
 
 /// <summary>The client methods of <c>/hubs/cluster</c>.</summary>
-public interface IClusterClient
+public interface IClusterHubClient
 {
     /// <summary>
     /// The cluster list. Sent first on connect, and whenever a cluster is added, removed, paused or renamed. A snapshot

@@ -1,7 +1,6 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Hubs;
+namespace Jarvis.Connections.Clusters;
 
 internal enum SubscriptionScopeKind
 {

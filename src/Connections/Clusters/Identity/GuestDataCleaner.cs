@@ -1,9 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Clusters.Identity;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Removes what Jarvis has stored for a guest that is gone, so that the next guest with its VMID starts empty.</summary>
 internal sealed class GuestDataCleaner(Lazy<IEnumerable<IGuestData>> guestData, EventLog events, TimeProvider clock)

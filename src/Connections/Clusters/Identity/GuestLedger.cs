@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Identity;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Knows which guest had each of a cluster's VMIDs at what time. Proxmox identifies backups, tasks and metrics by VMID,

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Jarvis.Server.Clusters.Identity;
+namespace Jarvis.Connections.Clusters;
 
 internal enum MarkMatch
 {

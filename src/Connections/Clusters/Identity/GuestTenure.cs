@@ -1,6 +1,4 @@
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Identity;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>What is known about the time before a guest's tenure.</summary>
 internal enum Succession

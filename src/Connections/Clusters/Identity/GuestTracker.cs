@@ -2,19 +2,13 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Workers;
 using AmbientScope = Jarvis.Safety.AmbientScope;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Clusters.Identity;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Keeps each cluster's <see cref="GuestLedger"/> current. Polls supply the evidence. It calls Proxmox only for each

@@ -1,6 +1,4 @@
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Identity;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Decides whether the guest with a VMID is still the same one. Has no side effects.</summary>
 internal static class SuccessionRules

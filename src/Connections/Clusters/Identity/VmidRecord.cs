@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 
-namespace Jarvis.Server.Clusters.Identity;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>What is still to do with the settings that the previous guest left under a VMID.</summary>
 internal enum GuestCleanup

@@ -1,10 +1,10 @@
 using System.Data.Common;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Clusters.Identity;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Stores each cluster's <see cref="GuestLedger"/>. Throws <see cref="DbException"/> while the database is unavailable.</summary>
 internal sealed class VmidRecordStore(AppDb db) : IClusterData

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 internal enum EntryKind
 {

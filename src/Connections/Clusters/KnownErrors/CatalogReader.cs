@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads a catalog file. An error costs only the entry that has it.</summary>
 internal sealed partial class CatalogReader

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads the fields of one entry and keeps the first error.</summary>
 internal sealed partial class EntryParser(JsonNode? item, string file, bool isCustom, Func<string, int> getLine)

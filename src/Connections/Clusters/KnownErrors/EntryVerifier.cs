@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Builds the patterns of an entry, and runs them on its sample and on lines that provoke backtracking.</summary>
 internal static class EntryVerifier

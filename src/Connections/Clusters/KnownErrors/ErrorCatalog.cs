@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Explains task logs and journals with the built-in entries and those in the user's file.</summary>
 internal sealed class ErrorCatalog(UserEntryFile? userFile = null)

@@ -1,12 +1,11 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Applies the catalog to the tasks of a cluster, and completes the fixes of its entries.</summary>
 internal sealed partial class ErrorExplainer(ErrorCatalog catalog, Lazy<ToolCatalogue> tools)

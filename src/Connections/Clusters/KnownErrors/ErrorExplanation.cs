@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>What the catalog says about a log. All text from the log is redacted and shortened.</summary>
 /// <param name="Id">The matching entry. If null, only <paramref name="Line"/> is known.</param>

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A command for the user to run as root. Only identifiers are inserted into it.</summary>
 /// <param name="Where">The machine, such as "pve1", "a node" or a guest's name.</param>

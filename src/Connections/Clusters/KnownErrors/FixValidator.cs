@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Checks the fix of an entry against the tools.</summary>
 internal static class FixValidator

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Finds the guests that a log line names, by their VMID, process, network device or disk.</summary>
 internal static partial class GuestMentions

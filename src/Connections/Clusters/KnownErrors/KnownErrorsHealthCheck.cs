@@ -1,7 +1,7 @@
 using Jarvis.Safety;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reports the entries of the user's file that cannot be used.</summary>
 internal sealed class KnownErrorsHealthCheck(ErrorCatalog catalog, ToolCatalogue tools) : IHealthCheck

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Options for the catalog of known errors and the patrol.</summary>
 public sealed class KnownErrorsOptions

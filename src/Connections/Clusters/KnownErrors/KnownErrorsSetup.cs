@@ -1,8 +1,8 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 internal static class KnownErrorsSetup
 {

@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The values of an entry's <c>appliesTo</c>, and the task types that each of them stands for.</summary>
 internal static class LogScopes

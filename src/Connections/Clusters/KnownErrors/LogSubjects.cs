@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Finds what a log line is about, whether or not the catalog knows what it reports.</summary>
 internal static partial class LogSubjects

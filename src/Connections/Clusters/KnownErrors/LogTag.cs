@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>What a log line reports. <see cref="TagDefinitions"/> has the patterns.</summary>
 internal enum LogTag

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Tags a log line by <see cref="TagDefinitions"/>. A user's entries have no effect, so they cannot hide a crash. The

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>What one log line reports, and the values that it names. A value is null if the line has none.</summary>
 internal sealed class LogTags(IReadOnlySet<LogTag> tags, IReadOnlyDictionary<string, string> values)

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Judges a journal message by its words, for lines that the catalog may not know.</summary>
 internal static partial class LogWords

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Runs the patterns of one scan and limits their time. A slow built-in entry is skipped for the rest of the scan, and a

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Journal text that a remote client chooses, such as a user name. It can imitate any error.</summary>
 internal static partial class RemoteText

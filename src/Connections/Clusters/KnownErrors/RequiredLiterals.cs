@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Finds texts of which every match of a regular expression contains at least one.</summary>
 internal sealed partial class RequiredLiterals

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The lines that get a tag. The named groups of all patterns become the values of <see cref="LogTags"/>.</summary>
 internal sealed record TagDefinition(LogTag Tag)

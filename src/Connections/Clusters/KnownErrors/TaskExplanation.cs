@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Why a task failed. If the error is not in the catalog, only <c>Line</c> is set.</summary>
 /// <param name="Title">A short name for the error.</param>

@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.KnownErrors;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The user's own catalog entries. The file is read again when its size or time changes.</summary>
 /// <param name="path">The file.</param>

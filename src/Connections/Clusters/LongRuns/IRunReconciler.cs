@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.LongRuns;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The entry point for recovery. The gate calls it for each run of its tools whose end it did not see, and again later

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.LongRuns;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The stored progress of a long run. It is saved before each step, so that a restart loses nothing.</summary>
 internal interface IRunRecord

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.LongRuns;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A kind of long run, such as a rolling update. Its feature declares it.</summary>
 internal sealed record LongRunKind(string Name);

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.LongRuns;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Tracks the long runs of this process. An unfinished record without a run here was interrupted.</summary>
 internal sealed class LongRunTracker

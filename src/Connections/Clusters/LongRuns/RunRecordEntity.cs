@@ -1,8 +1,8 @@
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Clusters.LongRuns;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A row with an <see cref="IRunRecord"/>. Each kind of run has its own table.</summary>
 internal abstract class RunRecordEntity : IClusterOwned

@@ -1,8 +1,7 @@
 using System.Globalization;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.LongRuns;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A running call that changes something. <c>Stage</c> is null unless it is a long run that has begun a stage.</summary>
 internal sealed record RunningAction(string AuditId, string Tool, IReadOnlyList<Target> Targets, string? Stage)

@@ -1,7 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.LongRuns;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Answers which work is running on a guest or node. Makes no call to Proxmox.</summary>
 /// <param name="getKernel">Resolved on use, so that a tool can use this class.</param>

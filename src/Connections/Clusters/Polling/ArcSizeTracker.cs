@@ -1,8 +1,6 @@
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The size of each node's ZFS cache (ARC). Proxmox counts it as used memory and reports it separately only in
 /// the node's RRD data, from version 9 on. Used by one poller loop.</summary>

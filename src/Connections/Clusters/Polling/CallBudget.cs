@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Admits every Proxmox call of one cluster. Polls and the calls of users never wait. <see cref="BackgroundWork"/> waits

@@ -1,16 +1,11 @@
 using System.Diagnostics;
 using System.Threading.Channels;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Workers;
-using TaskState = Jarvis.Server.Clusters.State.TaskState;
 
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Polls one cluster, builds and publishes the next view, and records the changes. Slow reads (node details,
@@ -47,7 +42,7 @@ internal sealed partial class ClusterPoller(
         _statusAge = Freshness.FromNow(clock),
         _metadataAge = new(clock),
         _apiUsageAge = new(clock);
-    private readonly Dictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus> _newDetails = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, LiveNodeStatus> _newDetails = new(StringComparer.Ordinal);
     private readonly ArcSizeTracker _arcSizes = new(clock);
     private readonly StorageReserveTracker _reserves = new(clock);
     private readonly RemovedStorageFinder _removedStorages = new(clock);
@@ -457,7 +452,7 @@ internal sealed partial class ClusterPoller(
                         poll.Reading.At
                     )
                     : null,
-                Details = new Dictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus>(_newDetails),
+                Details = new Dictionary<string, LiveNodeStatus>(_newDetails),
             }
         );
         _newDetails.Clear();
@@ -583,8 +578,8 @@ internal sealed partial class ClusterPoller(
         );
     }
 
-    private static IReadOnlyDictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus> NoDetails { get; } =
-        new Dictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus>();
+    private static IReadOnlyDictionary<string, LiveNodeStatus> NoDetails { get; } =
+        new Dictionary<string, LiveNodeStatus>();
 
     /// <summary>A standalone node always has quorum. Null if the status lists neither a cluster nor a node.</summary>
     internal static bool? GetQuorate(IReadOnlyList<ClusterStatusRow> rows)
@@ -616,11 +611,11 @@ internal sealed partial class ClusterPoller(
         /// <summary>Only the requested value is set. It is null if the read failed.</summary>
         public sealed record DetailResult(
             NodeDetailRequest Request,
-            Jarvis.Proxmox.Wire.LiveNodeStatus? Status,
+            LiveNodeStatus? Status,
             IReadOnlyList<RrdPoint>? Points
         ) : PollerMessage;
 
-        public sealed record ReserveResult(string StorageId, Jarvis.Proxmox.Wire.LiveStorageStatus? Status) : PollerMessage;
+        public sealed record ReserveResult(string StorageId, LiveStorageStatus? Status) : PollerMessage;
 
         public sealed record LogsRead : PollerMessage;
 

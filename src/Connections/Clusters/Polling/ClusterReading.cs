@@ -1,6 +1,6 @@
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The responses of one poll. A value is null if its read failed or was not due.</summary>
 internal sealed record ClusterReading(
@@ -8,7 +8,7 @@ internal sealed record ClusterReading(
     IReadOnlyList<ClusterResource>? Resources,
     IReadOnlyList<ClusterStatusRow>? Status,
     IReadOnlyList<ClusterTask>? Tasks,
-    IReadOnlyDictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus> Details
+    IReadOnlyDictionary<string, LiveNodeStatus> Details
 )
 {
     /// <summary>When the resource list was requested. <see cref="At"/> is when it arrived.</summary>

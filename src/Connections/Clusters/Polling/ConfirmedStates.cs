@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// States of guests, storages and nodes that a node confirmed after an action. Proxmox refreshes /cluster/resources
@@ -11,24 +11,24 @@ internal sealed class ConfirmedStates
 {
     private static readonly TimeSpan MaxListLag = TimeSpan.FromSeconds(12);
 
-    private readonly ConcurrentDictionary<int, (Jarvis.Proxmox.Wire.LiveGuestStatus Value, DateTimeOffset At)> _guests =
+    private readonly ConcurrentDictionary<int, (LiveGuestStatus Value, DateTimeOffset At)> _guests =
         new();
     private readonly ConcurrentDictionary<
         string,
-        (Jarvis.Proxmox.Wire.LiveStorageStatus Value, DateTimeOffset At)
+        (LiveStorageStatus Value, DateTimeOffset At)
     > _storages = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus> _nodes = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, LiveNodeStatus> _nodes = new(StringComparer.Ordinal);
 
     /// <summary>A null field, such as the status, leaves the list's value unchanged.</summary>
-    public void AddGuest(Jarvis.Proxmox.Wire.LiveGuestStatus guest, DateTimeOffset at) => _guests[guest.VmId] = (guest, at);
+    public void AddGuest(LiveGuestStatus guest, DateTimeOffset at) => _guests[guest.VmId] = (guest, at);
 
-    public void AddStorage(ClusterResource row, Jarvis.Proxmox.Wire.LiveStorageStatus storage, DateTimeOffset at) =>
+    public void AddStorage(ClusterResource row, LiveStorageStatus storage, DateTimeOffset at) =>
         _storages[GetStorageKey(row)] = (storage, at);
 
-    public void AddNode(string node, Jarvis.Proxmox.Wire.LiveNodeStatus status) => _nodes[node] = status;
+    public void AddNode(string node, LiveNodeStatus status) => _nodes[node] = status;
 
     /// <summary>Moves the confirmed node details into a reading. They are not in the list, so they apply once.</summary>
-    public void MoveNodesTo(IDictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus> details)
+    public void MoveNodesTo(IDictionary<string, LiveNodeStatus> details)
     {
         foreach (var node in _nodes.Keys)
         {
@@ -75,7 +75,7 @@ internal sealed class ConfirmedStates
             _ => row,
         };
 
-    private static ClusterResource CorrectGuest(ClusterResource row, Jarvis.Proxmox.Wire.LiveGuestStatus confirmed)
+    private static ClusterResource CorrectGuest(ClusterResource row, LiveGuestStatus confirmed)
     {
         // A new guest is listed as unknown and without a name. Other states, such as io-error, are never hidden.
         var isNew = row is { Status: "unknown", Name: null } && confirmed.Name is not null;

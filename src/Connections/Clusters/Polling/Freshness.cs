@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Tracks the age of a reading with a monotonic clock.</summary>
 internal sealed class Freshness(TimeProvider clock)

@@ -1,6 +1,6 @@
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Converts Proxmox's counters to rates. Proxmox updates them every 10 s on its own schedule, so the elapsed time comes

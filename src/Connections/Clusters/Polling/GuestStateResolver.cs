@@ -1,10 +1,7 @@
 using System.Globalization;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.State;
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
-using TaskState = Jarvis.Server.Clusters.State.TaskState;
 
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Maps the status in /cluster/resources, which for a VM is QEMU's run state, to a status and a halt reason.
 /// Stateful: use one instance per cluster.</summary>

@@ -1,6 +1,4 @@
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A read in addition to the regular polls: a node's status, or the size of its ZFS cache.</summary>
 internal readonly record struct NodeDetailRequest(string Node, bool IsArcSize);

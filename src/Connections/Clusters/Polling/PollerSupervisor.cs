@@ -1,8 +1,4 @@
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Runs one poller per monitored cluster and restarts it after a crash. Not thread-safe.</summary>
 internal sealed partial class PollerSupervisor(

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Runs the reads of a scheduled poll one after another, so that they share a connection. Proxmox closes an idle

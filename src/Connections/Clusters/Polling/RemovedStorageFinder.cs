@@ -1,7 +1,6 @@
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Tells a storage that a user has removed, disabled or taken off a node from one that has vanished. The cluster resources

@@ -1,11 +1,6 @@
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.State;
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
-using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
-using TaskState = Jarvis.Server.Clusters.State.TaskState;
 
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Builds the next view from the previous view and a reading. Rows that Proxmox no longer lists are kept and marked as
@@ -268,7 +263,7 @@ internal sealed class SnapshotBuilder
         return row.Status is "online" && uptime.StaleSince is null ? NodeStatus.Online : NodeStatus.Unknown;
     }
 
-    internal static NodeView WithDetails(NodeView node, Jarvis.Proxmox.Wire.LiveNodeStatus detail) =>
+    internal static NodeView WithDetails(NodeView node, LiveNodeStatus detail) =>
         node with
         {
             Swap = detail.Swap?.Used,

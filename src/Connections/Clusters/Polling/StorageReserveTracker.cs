@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.State;
-using StorageReading = Jarvis.Proxmox.Wire.LiveStorageStatus;
+using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The space that a storage's file system holds back. The cluster resources have only the total and the used space, but
@@ -46,7 +45,7 @@ internal sealed class StorageReserveTracker(TimeProvider clock)
         return due;
     }
 
-    public void Record(string id, StorageReading reading)
+    public void Record(string id, LiveStorageStatus reading)
     {
         if (reading is { Total: > 0 and var total, Used: { } used, Avail: { } available })
         {

@@ -1,8 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The data of a <c>task.*</c> event. It is stored, so its properties must not be renamed.</summary>
 /// <param name="TaskName">The task and its target, in words.</param>

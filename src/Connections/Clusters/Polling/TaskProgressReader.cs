@@ -1,12 +1,10 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using TaskState = Jarvis.Server.Clusters.State.TaskState;
 
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The progress of a running task: the latest line of its log, and the percentage if that line has one.

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.Polling;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Derives the start time and the restarts of one node or guest from its uptime, and notices when the uptime stands

@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Clusters.Privileges;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Explains why Proxmox refused the API token, and how to grant what is missing.</summary>
 /// <param name="Message">Complete sentences. They quote the commands.</param>

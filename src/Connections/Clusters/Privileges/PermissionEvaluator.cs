@@ -1,6 +1,4 @@
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Privileges;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Evaluates a token's permissions from <c>/access/permissions</c> (path → privilege → propagates).</summary>
 internal static class PermissionEvaluator

@@ -1,7 +1,6 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.ProxmoxApi;
 
-namespace Jarvis.Server.Clusters.Privileges;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A Proxmox role for an optional feature.</summary>
 /// <param name="Name">The role's name.</param>

@@ -1,6 +1,6 @@
-using static Jarvis.Server.Platform.Formatting.ShellWords;
+using static Jarvis.Platform.Core.ShellWords;
 
-namespace Jarvis.Server.Clusters.Privileges;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Builds <c>pveum</c> command lines that are safe to paste into a POSIX shell.</summary>
 internal static class PveumCommands

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.Privileges;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>How much of "Monitor and manage" a token has.</summary>
 /// <param name="Level"><c>monitor</c> if it cannot change anything, <c>manage</c> if it has all of it, otherwise <c>partial</c>.</param>

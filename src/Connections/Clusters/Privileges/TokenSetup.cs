@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Jarvis.Server.Clusters.Privileges;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The ways to create an API token for a cluster.</summary>
 /// <param name="TokenId">The token that the commands create.</param>

@@ -1,8 +1,4 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Privileges;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Supports code that changes a cluster: checks the token's privileges and exempts requests from the polling budget.

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Copies an answer of Proxmox without its secrets. It goes by keys, because the schema describes few answers fully.</summary>
 /// <param name="options">
@@ -77,7 +77,7 @@ internal sealed partial class AnswerMask(IReadOnlyList<string> options)
 
     private JsonObject CopyObject(JsonElement value, int depth)
     {
-        var setting = HasPendingRows ? value.GetText("key") : null;
+        var setting = HasPendingRows ? value.GetMemberText("key") : null;
         JsonObject copy = [];
         foreach (var member in value.EnumerateObject())
         {

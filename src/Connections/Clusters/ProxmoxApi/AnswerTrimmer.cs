@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.Rules;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reduces an answer to the requested fields and to a size.</summary>
 internal static class AnswerTrimmer

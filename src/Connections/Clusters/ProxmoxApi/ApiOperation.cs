@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>One method of one path in a node's schema.</summary>
 internal sealed partial class ApiOperation
@@ -15,9 +15,9 @@ internal sealed partial class ApiOperation
     {
         Method = method;
         Template = template;
-        Description = definition.GetText("description");
+        Description = definition.GetMemberText("description");
         var parameters = definition.GetMember("parameters");
-        _acceptsUnknownParameters = parameters.GetText("additionalProperties") is not "0";
+        _acceptsUnknownParameters = parameters.GetMemberText("additionalProperties") is not "0";
         Add(parameters, parse, isVariant: false);
     }
 

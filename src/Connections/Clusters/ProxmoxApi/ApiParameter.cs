@@ -4,7 +4,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// A parameter, or a key of a property string, with the checks of Proxmox's <c>JSONSchema.pm</c>. A format that the schema
@@ -26,10 +26,10 @@ internal sealed partial class ApiParameter
     public ApiParameter(JsonElement definition, Func<JsonElement, ApiParameter> parse)
     {
         _variants = [.. definition.GetMember("oneOf").GetItems().Select(parse)];
-        Type = definition.GetText("type") ?? _variants.FirstOrDefault()?.Type ?? "string";
-        Default = definition.GetText("default");
-        Description = definition.GetText("description");
-        Alias = definition.GetText("alias");
+        Type = definition.GetMemberText("type") ?? _variants.FirstOrDefault()?.Type ?? "string";
+        Default = definition.GetMemberText("default");
+        Description = definition.GetMemberText("description");
+        Alias = definition.GetMemberText("alias");
         IsRequired =
             !definition.GetFlag("optional")
             && !definition.GetFlag("group")
@@ -37,13 +37,13 @@ internal sealed partial class ApiParameter
             && _variants.Length == 0
             && Alias is null;
         Choices = [.. definition.GetMember("enum").GetItems().Select(RequestParameters.ToText).OfType<string>()];
-        _keyAlias = definition.GetText("keyAlias");
-        _pattern = definition.GetText("pattern");
+        _keyAlias = definition.GetMemberText("keyAlias");
+        _pattern = definition.GetMemberText("pattern");
         _minimum = definition.GetNumber("minimum");
         _maximum = definition.GetNumber("maximum");
         _minLength = definition.GetNumber("minLength");
         _maxLength = definition.GetNumber("maxLength");
-        _isList = definition.GetText("format")?.EndsWith("list", StringComparison.Ordinal) is true;
+        _isList = definition.GetMemberText("format")?.EndsWith("list", StringComparison.Ordinal) is true;
 
         var items = definition.GetMember("items");
         Item = items.ValueKind is JsonValueKind.Object ? parse(items) : null;

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A read that the table allows to its caller. It needs no schema: Proxmox validates the values.</summary>
 internal sealed partial class ApiReadRequest

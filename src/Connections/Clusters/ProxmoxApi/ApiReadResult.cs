@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>One answer for each cluster, node or guest. <c>NotShown</c> counts the answers that did not fit.</summary>
 public sealed record ApiReadResult(

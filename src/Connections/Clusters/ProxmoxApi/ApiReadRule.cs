@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A row of <c>api-reads.tsv</c>: the review of one GET of the Proxmox API.</summary>
 /// <param name="Path">The path.</param>

@@ -1,8 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The reviewed reads of the Proxmox API. Whatever it does not list is refused.</summary>
 internal static class ApiReadTable

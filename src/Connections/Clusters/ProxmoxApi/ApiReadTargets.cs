@@ -1,8 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Finds the clusters, nodes or guests that a read names, among those that the caller can see.</summary>
 internal static class ApiReadTargets

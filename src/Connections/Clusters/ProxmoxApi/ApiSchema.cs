@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The operations of a node's API and their parameters. The descriptions of the responses are not kept.</summary>
 internal sealed class ApiSchema
@@ -20,7 +20,7 @@ internal sealed class ApiSchema
         Stack<JsonElement> pending = new(tree.GetItems());
         while (pending.TryPop(out var entry))
         {
-            var template = entry.GetText("path") ?? "";
+            var template = entry.GetMemberText("path") ?? "";
             foreach (var method in entry.GetMember("info").GetMembers())
             {
                 schema._operations[(method.Name, template)] = new(method.Name, template, method.Value, ParseParameter);

@@ -1,10 +1,8 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Downloads a cluster's API schema on first use, and holds it until it is idle or a node's version changes.</summary>
 internal sealed class ApiSchemaSource(ClusterClients clients, TimeProvider clock)

@@ -1,8 +1,8 @@
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Search.Ranking;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Finds operations by keywords or by path, and says for each whether Jarvis allows it to the caller.</summary>
 internal sealed class ApiSearch(IEnumerable<IApiWriteCatalog> writeCatalogs)

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Tells the search of the schema which writes Jarvis allows.</summary>
 internal interface IApiWriteCatalog

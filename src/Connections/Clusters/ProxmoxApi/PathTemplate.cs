@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// A path of the Proxmox API with placeholders, such as <c>/nodes/{node}/dns</c>. A path is never decoded or normalized,

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Matches the Perl patterns of the schema. In any doubt the value passes, because Proxmox checks it again.</summary>
 internal static partial class PerlPattern

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The parameters of a request as Proxmox receives them: each has one text, or several if it is a list.</summary>
 internal sealed class RequestParameters() : OrderedDictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal)

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads the schema leniently: Perl writes numbers as texts, and a value of another kind counts as absent.</summary>
 internal static class SchemaJson
@@ -9,13 +9,13 @@ internal static class SchemaJson
     public static JsonElement GetMember(this JsonElement parent, string name) =>
         parent.ValueKind is JsonValueKind.Object && parent.TryGetProperty(name, out var value) ? value : default;
 
-    public static string? GetText(this JsonElement parent, string name) =>
+    public static string? GetMemberText(this JsonElement parent, string name) =>
         RequestParameters.ToText(parent.GetMember(name));
 
-    public static bool GetFlag(this JsonElement parent, string name) => parent.GetText(name) is not (null or "" or "0");
+    public static bool GetFlag(this JsonElement parent, string name) => parent.GetMemberText(name) is not (null or "" or "0");
 
     public static double? GetNumber(this JsonElement parent, string name) =>
-        double.TryParse(parent.GetText(name), CultureInfo.InvariantCulture, out var number) ? number : null;
+        double.TryParse(parent.GetMemberText(name), CultureInfo.InvariantCulture, out var number) ? number : null;
 
     public static IEnumerable<JsonElement> GetItems(this JsonElement value) =>
         value.ValueKind is JsonValueKind.Array ? value.EnumerateArray() : [];

@@ -1,10 +1,9 @@
 using System.Data.Common;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Stores which families of settings Jarvis may change. All start off, except in the demo.</summary>
 internal sealed class SettingFamilies(AppDb db) : IClusterData

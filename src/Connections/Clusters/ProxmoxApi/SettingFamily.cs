@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.ProxmoxApi;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A group of Proxmox settings that an administrator can let Jarvis change. The names are stored.</summary>
 internal enum SettingFamily

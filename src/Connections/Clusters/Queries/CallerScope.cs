@@ -1,7 +1,7 @@
 using AccessScope = Jarvis.Safety.AccessScope;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>For whom a <see cref="ClusterReader"/> reads. It is never null, so each read states its choice.</summary>
 internal sealed class CallerScope

@@ -1,19 +1,14 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization.Metadata;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Json;
 using Microsoft.Extensions.Options;
 using ScopeAccess = Jarvis.Safety.ScopeAccess;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>REST endpoints for the live cluster state.</summary>
 internal static class ClusterApi

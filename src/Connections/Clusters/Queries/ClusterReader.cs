@@ -1,16 +1,9 @@
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Workers;
 using AmbientScope = Jarvis.Safety.AmbientScope;
-using ProxmoxConfig = Jarvis.Proxmox.GuestConfig;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Reads from one cluster on demand. A query gets a view of the client, whose requests pass the client's cache and the
@@ -152,7 +145,7 @@ internal sealed class ClusterReader(
     }
 
     /// <summary>Returns a configuration from the <see cref="GuestConfigCache"/>, or else reads it in the background.</summary>
-    public async Task<Result<ProxmoxConfig, ApiError>> GetConfigInBackgroundAsync(
+    public async Task<Result<GuestConfig, ApiError>> GetConfigInBackgroundAsync(
         GuestView guest,
         TimeSpan maxAge,
         CancellationToken cancellationToken

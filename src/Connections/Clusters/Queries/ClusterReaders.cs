@@ -1,8 +1,4 @@
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Provides the <see cref="ClusterReader"/> of each cluster.</summary>
 internal sealed class ClusterReaders(ClusterClients clients, UncheckedItems uncheckedItems)

@@ -1,10 +1,9 @@
 using System.IO.Compression;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using Jarvis.Server.Clusters.State;
 using Microsoft.Net.Http.Headers;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Caches the serialized state of a cluster, so that each snapshot is serialized only once.</summary>
 internal sealed class ClusterResponseCache(LiveCluster cluster, JsonTypeInfo<ClusterResponse> typeInfo)

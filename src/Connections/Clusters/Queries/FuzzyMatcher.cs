@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Fuzzy matching of names. Avoids allocations, because each query is compared with thousands of names.

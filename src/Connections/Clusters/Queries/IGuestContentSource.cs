@@ -1,6 +1,4 @@
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Lists named things inside guests, such as apps, for the resource search and for name hiding.</summary>
 internal interface IGuestContentSource

@@ -1,7 +1,6 @@
 using System.Net.NetworkInformation;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The identifiers of the machine that Jarvis runs on, for finding it in a cluster.</summary>
 /// <param name="Addresses">Its IP addresses, without loopback.</param>

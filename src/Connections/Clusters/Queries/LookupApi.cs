@@ -1,15 +1,11 @@
 using System.Security.Claims;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>REST endpoints for data that is read from Proxmox on demand.</summary>
 internal static class LookupApi
@@ -224,7 +220,7 @@ internal static class LookupApi
             : ApiError.NotFound("GUEST_UNKNOWN", $"{key} has no guest {vmid}.");
     }
 
-    private static GuestConfigView ToGuestConfig(Jarvis.Proxmox.GuestConfig config) =>
+    private static GuestConfigView ToGuestConfig(GuestConfig config) =>
         new([
             .. config
                 .Settings.Where(s => s.Key != "digest")

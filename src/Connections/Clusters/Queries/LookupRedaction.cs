@@ -1,10 +1,9 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Claims;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Redacts secrets in notes, settings and task logs for viewers. It runs after the cache, which all roles share.

@@ -1,6 +1,4 @@
-using Jarvis.Server.Clusters.KnownErrors;
-
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A guest's configuration with Proxmox's keys, sorted by key. Secrets are masked.</summary>
 public sealed record GuestConfigView(IReadOnlyList<ConfigEntry> Entries);

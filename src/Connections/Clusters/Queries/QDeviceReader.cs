@@ -1,7 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads the QDevice for plans. Each node has its own connection, and the vote helps only connected nodes.</summary>
 internal static class QDeviceReader

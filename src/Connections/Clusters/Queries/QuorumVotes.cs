@@ -1,10 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The corosync votes that remain after some nodes go down.</summary>
 /// <param name="Remaining">Votes of the remaining online nodes, and of the QDevice if it is connected.</param>

@@ -1,8 +1,7 @@
 using System.Collections.Concurrent;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Actions;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Limits the concurrent requests of users to one cluster.</summary>
 internal sealed class ReadQueues

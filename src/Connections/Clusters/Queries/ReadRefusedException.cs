@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Ends a query of a <see cref="ClusterReader"/>, which returns the error.</summary>
 internal sealed class ReadRefusedException(ApiError error) : Exception(error.Detail)

@@ -1,8 +1,7 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The node or guest that Jarvis runs on, if any. <c>IsComplete</c> is false if part of the search failed.
@@ -78,7 +77,7 @@ internal sealed class SelfLocator(LocalMachine machine, ClusterReaders readers)
         return new(null, null, isComplete);
     }
 
-    private bool MatchesLocalMachine(Jarvis.Proxmox.GuestConfig config) =>
+    private bool MatchesLocalMachine(GuestConfig config) =>
         config.Networks.Values.Any(nic =>
             nic.Parts.Values.Any(part => machine.MacAddresses.Contains(part, StringComparer.OrdinalIgnoreCase))
         )

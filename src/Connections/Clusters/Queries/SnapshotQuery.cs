@@ -1,9 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Clusters.Tools;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads a guest's snapshots for the route, the tool and the health check.</summary>
 internal static class SnapshotQuery

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>What uses the space of a storage (<c>NAME</c> if shared, otherwise <c>NODE/NAME</c>).</summary>
 public sealed record StorageUsage

@@ -1,9 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.KnownErrors;
-using LiveCluster = Jarvis.Server.Clusters.State.LiveCluster;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A part of a task's log, with the task's state from just before it was read.</summary>
 internal sealed record TaskLogPart(LiveTaskStatus State, IReadOnlyList<TaskLogLine> Lines, TaskExplanation? Explanation);

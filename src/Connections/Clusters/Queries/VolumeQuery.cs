@@ -1,8 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Queries;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Lists the content of a storage for the route and the tool.</summary>
 internal static class VolumeQuery

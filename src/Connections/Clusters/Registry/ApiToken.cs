@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Parses a Proxmox API token from one line, an HTTP header, Proxmox's dialog or the output of <c>pveum</c>.</summary>
 internal static partial class ApiToken

@@ -1,10 +1,8 @@
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Starts, reconfigures and stops the monitoring of a cluster: its entry in the live list, its API client and its

@@ -1,6 +1,6 @@
 using Jarvis.Proxmox;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The cluster's own CA, by which Jarvis recognizes a renewed certificate.</summary>
 internal static class ClusterAuthority

@@ -1,8 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Persistence;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>What the removal of a cluster does with its data.</summary>
 /// <param name="Deleted">What is always deleted.</param>

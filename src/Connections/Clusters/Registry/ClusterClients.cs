@@ -1,13 +1,9 @@
 using System.Collections.Immutable;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The connection to a cluster: its settings, API client and call budget.</summary>
 internal sealed record ClusterConnection(ClusterOptions Options, ProxmoxClient Client, CallBudget Budget)

@@ -1,16 +1,11 @@
 using System.Net.Sockets;
 using System.Threading.RateLimiting;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The result of a successful connection test: the API response, and the addresses and fingerprints to store.

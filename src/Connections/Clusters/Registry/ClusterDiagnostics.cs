@@ -1,7 +1,6 @@
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Privileges;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Tests a cluster without a running poller: first each address, then the token's privileges.</summary>
 internal static class ClusterDiagnostics

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A cluster that was added in the dashboard.</summary>
 internal sealed class ClusterEntity

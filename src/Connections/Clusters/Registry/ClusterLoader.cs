@@ -1,11 +1,9 @@
 using System.Data.Common;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Starts monitoring the configured and the stored clusters with the server, and stops at shutdown.</summary>
 internal sealed partial class ClusterLoader(

@@ -1,10 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.References;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Finds clusters, and their pools and storages.</summary>
 internal sealed class ClusterReferenceLookup(LiveClusters clusters, ClusterClients clients) : IReferenceLookup

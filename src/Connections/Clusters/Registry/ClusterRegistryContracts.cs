@@ -1,10 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A cluster's connection and polling settings. Never includes the token's secret.</summary>
 public sealed record ClusterSettings(

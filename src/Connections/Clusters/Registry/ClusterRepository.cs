@@ -1,10 +1,7 @@
 using System.Data.Common;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The clusters that users added, kept consistent between memory, the database and the token files. Callers read and

@@ -1,8 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The stored settings of a cluster that was added in the dashboard. Its token is in a separate file.

@@ -1,9 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Verifies new connection settings of a stored cluster: they must work, lead to the same cluster, and not send the

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Marks an added or configured cluster as paused.</summary>
 internal sealed class PausedClusterEntity

@@ -1,7 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 internal static class ProxmoxTransports
 {

@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The API tokens of added clusters.</summary>
 internal sealed class TokenFiles(SecretProtector protector) : SecretFiles(protector, "clusters", "token");

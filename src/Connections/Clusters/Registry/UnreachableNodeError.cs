@@ -1,6 +1,6 @@
 using Jarvis.Proxmox;
 
-namespace Jarvis.Server.Clusters.Registry;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Explains status 595, which a node returns when it cannot forward a request to the target node.</summary>
 internal static class UnreachableNodeError

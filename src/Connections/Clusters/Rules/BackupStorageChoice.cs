@@ -1,6 +1,4 @@
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Chooses the storage for a backup when the user names none.</summary>
 internal static class BackupStorageChoice

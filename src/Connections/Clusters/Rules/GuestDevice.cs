@@ -1,6 +1,6 @@
 using Jarvis.Proxmox;
 
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A device or folder of the node that is passed through to a guest. For disks, see <see cref="GuestVolume"/>.</summary>
 /// <param name="Key">The setting, such as <c>hostpci0</c>.</param>

@@ -2,9 +2,8 @@ using System.Globalization;
 using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The VMIDs that the datacenter's <c>next-id</c> option allows. Proxmox VE 9.3 can enforce a range and forbid reuse.</summary>
 internal static class GuestIds

@@ -1,8 +1,7 @@
 using System.Globalization;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A guest's lock, such as <c>backup</c>, and the tasks that can hold it.</summary>
 internal readonly record struct GuestLock(int Vmid, string Node, string Name)

@@ -3,7 +3,7 @@ using System.Net;
 using System.Net.NetworkInformation;
 using Jarvis.Proxmox;
 
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A network interface in a guest's configuration.</summary>
 /// <param name="Key">The setting, such as <c>net0</c>.</param>

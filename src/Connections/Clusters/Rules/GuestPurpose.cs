@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A guest's purpose is the line of its notes that starts with "Purpose:", or else the start of the notes.</summary>
 internal static partial class GuestPurpose

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Jarvis.Proxmox;
 
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads a guest's <c>startup</c> setting.</summary>
 internal static class GuestStartup

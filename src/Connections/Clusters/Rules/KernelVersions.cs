@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The running kernel of a node, and the newest one that is installed.</summary>
 internal sealed partial record KernelVersions(Version Running, Version Installed)

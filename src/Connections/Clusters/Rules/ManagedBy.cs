@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads the tags that mark a guest as managed by code, such as <c>terraform</c> or <c>managed-by-ansible</c>.</summary>
 internal static class ManagedBy

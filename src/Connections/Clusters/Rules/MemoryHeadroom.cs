@@ -1,9 +1,8 @@
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The memory that a node can give to guests. Proxmox counts the ZFS ARC as used, but the ARC shrinks on demand. Pages

@@ -2,7 +2,7 @@ using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Whether a repository has packages for a node.</summary>
 internal enum RepositoryFit

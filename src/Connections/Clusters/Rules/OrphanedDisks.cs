@@ -1,8 +1,6 @@
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A disk whose guest no longer exists. <c>Bytes</c> is its maximum size.</summary>
 internal sealed record OrphanedDisk(string Volume, int Vmid, long Bytes);

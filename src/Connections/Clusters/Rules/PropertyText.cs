@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Edits Proxmox's property strings. Proxmox replaces a setting as a whole, so every other option must be sent again.</summary>
 internal static class PropertyText

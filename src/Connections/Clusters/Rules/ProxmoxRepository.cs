@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A package repository of Proxmox VE or Ceph, on a server of Proxmox or on a mirror.</summary>
 /// <param name="Product"><c>pve</c>, a Ceph release such as <c>ceph-squid</c>, or <see cref="PossiblyCeph"/>.</param>

@@ -1,10 +1,7 @@
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Why a node cannot receive a replica. <c>Reason</c> is a clause.</summary>
 internal sealed record ReplicaObstacle(string Reason, CauseCode? Cause = null);

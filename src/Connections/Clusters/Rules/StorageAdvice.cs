@@ -1,7 +1,4 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Ways to free space that fit a storage. Only a storage that holds backups gets advice about backups.</summary>
 internal static class StorageAdvice

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Clusters.Rules;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads and writes a list of VLANs, such as a bridge's <c>10 20-29</c> or a guest's <c>trunks=10;20</c>.</summary>
 internal static class VlanList

@@ -1,10 +1,9 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.Settings;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A write that the tables allow.</summary>
 /// <param name="Object">The kind of object that it changes.</param>

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.ProxmoxApi;
 
-namespace Jarvis.Server.Clusters.Settings;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A row of <c>setting-objects.tsv</c>: a kind of configuration object, and where the API has it.</summary>
 internal sealed partial record SettingObject

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.Settings;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The requests in which a parameter is allowed.</summary>
 internal enum ParameterUse

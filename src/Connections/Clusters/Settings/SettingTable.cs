@@ -1,9 +1,8 @@
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Platform.Hosting;
 
-namespace Jarvis.Server.Clusters.Settings;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The writes that <c>proxmox_change</c> allows, and where to go for the others. "-" is an empty cell.</summary>
 internal sealed class SettingTable : IApiWriteCatalog

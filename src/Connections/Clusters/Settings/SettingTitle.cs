@@ -1,8 +1,8 @@
 using System.Collections.Frozen;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Clusters.Settings;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Says what a call does, in the words of Proxmox's dialogs. It quotes only validated names.</summary>
 internal static class SettingTitle

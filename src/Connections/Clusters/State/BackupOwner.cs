@@ -1,7 +1,6 @@
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Identity;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Matches backups to guests. The VMID alone is not enough: IDs are reused, and other hosts may write to the
 /// same storage.</summary>

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Realtime;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The difference between two cluster views: changed rows in full, changed guest metrics by column, and the keys of

@@ -1,7 +1,6 @@
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Registry;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 internal sealed record InventoryGuest(int Vmid, string Name, IReadOnlyList<string> Tags, string? Pool);
 

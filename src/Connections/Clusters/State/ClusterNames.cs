@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Names clusters for users. Tool results identify a cluster only by its key.</summary>
 internal static class ClusterNames

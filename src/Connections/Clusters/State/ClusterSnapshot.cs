@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>An immutable snapshot of a cluster's state. Rows are sorted by key.</summary>
 public sealed record ClusterSnapshot(long Sequence, ClusterView View)

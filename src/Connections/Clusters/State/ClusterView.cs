@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.Realtime;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The state of a cluster as sent to the dashboard. Sizes are in bytes, rates in bytes per second, and CPU is a

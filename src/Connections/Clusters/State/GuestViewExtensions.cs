@@ -1,8 +1,10 @@
-namespace Jarvis.Server.Clusters.State;
+using Jarvis.Proxmox;
+
+namespace Jarvis.Connections.Clusters;
 
 internal static class GuestViewExtensions
 {
     /// <summary>Returns the guest's type as the Proxmox client takes it.</summary>
-    public static Jarvis.Proxmox.ApiGuestType GetApiType(this GuestView guest) =>
-        guest.Type is GuestType.Vm ? Jarvis.Proxmox.ApiGuestType.Qemu : Jarvis.Proxmox.ApiGuestType.Lxc;
+    public static ApiGuestType GetApiType(this GuestView guest) =>
+        guest.Type is GuestType.Vm ? ApiGuestType.Qemu : ApiGuestType.Lxc;
 }

@@ -1,4 +1,6 @@
-namespace Jarvis.Server.Clusters.State;
+using Jarvis.Proxmox.Wire;
+
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>QEMU run states in which a VM is halted although its process runs. /cluster/resources reports them as the
 /// VM's status; the node's own status call reports "running", with the run state in qmpstatus.</summary>
@@ -10,7 +12,7 @@ internal static class HaltReasons
     public const string Asleep = "suspended";
 
     /// <summary>Returns null if the VM is running, stopped or in transition.</summary>
-    public static string? FromStatus(Jarvis.Proxmox.Wire.LiveGuestStatus status) =>
+    public static string? FromStatus(LiveGuestStatus status) =>
         status.Status is "running" && IsHalt(status.QmpStatus) ? status.QmpStatus : null;
 
     /// <summary>Whether a QEMU run state means that the VM is halted for more than a moment.</summary>

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The names that exist in some clusters, to check the ones that a user has typed. Lists are sorted.</summary>
 internal sealed class KnownNames(IReadOnlyList<ClusterView> views)

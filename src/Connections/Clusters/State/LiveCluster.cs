@@ -1,10 +1,7 @@
 using System.Collections.Immutable;
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Queries.Guests;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Holds the latest snapshot of a cluster and notifies subscribers of changes. The cluster's poller is the only writer.

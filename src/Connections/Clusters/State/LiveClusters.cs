@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>How a cluster was registered.</summary>
 public enum ClusterOrigin

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The IP address that Proxmox last reported for each node of a cluster.</summary>
 internal sealed class NodeAddresses

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Clusters.History;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The last sensor readings of each node. The Proxmox API does not report them, so they are read over SSH.</summary>
 internal sealed class NodeTemperatures

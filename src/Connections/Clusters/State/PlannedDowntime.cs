@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>What is off on purpose in a cluster, because Jarvis reboots it or has shut it down. Empty on a watcher.</summary>
 internal sealed record PlannedDowntime

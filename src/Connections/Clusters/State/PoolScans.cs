@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Clusters.Queries.Hardware;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The scrub or resilver of each ZFS pool, as the periodic pool check last read it.</summary>
 internal sealed class PoolScans

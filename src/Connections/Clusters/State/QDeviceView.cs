@@ -1,6 +1,6 @@
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The QDevice as one node reports it. A cluster without a QDevice looks like one whose daemon has stopped.</summary>
 internal sealed record QDeviceView(bool IsDaemonRunning, bool IsConnected, string? State, string? Host)

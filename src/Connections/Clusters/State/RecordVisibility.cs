@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Decides the visibility of records by where their target is now.</summary>
 internal sealed class RecordVisibility(LiveClusters clusters) : IRecordVisibility

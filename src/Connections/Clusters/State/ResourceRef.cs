@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 internal enum ResourceKind
 {

@@ -5,7 +5,7 @@ using Jarvis.Proxmox;
 using AccessScope = Jarvis.Safety.AccessScope;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Decides what a caller with a scope can see of a cluster. <see cref="LiveCluster.Current"/> applies it to the polled

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Fans are measured in RPM, power in watts, and the other kinds in degrees Celsius.</summary>
 [JsonConverter(typeof(CamelCaseEnumConverter<SensorKind>))]

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Computes the difference between two views. Ignores noise: CPU is compared to 0.1 %, memory to 1 MiB, and rates to

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>What the volumes of each storage type can do.</summary>
 internal static class StorageTypes

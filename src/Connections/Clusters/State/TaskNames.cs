@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Display names of task types, for sentences such as "Backup of 102 failed on pve1".</summary>
 internal static class TaskNames

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The guests that Jarvis has created for restore drills. The poller leaves them out of the cluster state, so that they

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.State;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The Proxmox VE releases whose own code the contract suite has run against.</summary>
 internal static class TestedVersions

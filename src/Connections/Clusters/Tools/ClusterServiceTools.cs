@@ -1,12 +1,10 @@
 using System.ComponentModel;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.Tools;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Read-only tools for cluster-wide services: Ceph, high availability and replication.</summary>
 internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver resolver, CephLocator ceph)

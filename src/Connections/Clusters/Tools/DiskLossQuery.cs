@@ -1,9 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Clusters.Tools;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads what would be lost with each disk of a node.</summary>
 internal static class DiskLossQuery

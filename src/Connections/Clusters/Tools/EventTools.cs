@@ -1,14 +1,10 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.Tools;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Tools that query the event log and past cluster states.</summary>
 internal sealed class EventTools(

@@ -1,16 +1,11 @@
 using System.Collections.ObjectModel;
 using System.ComponentModel;
 using System.Net;
+using Jarvis.Platform.Core;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.Tools;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Read-only tools that query a guest through its node.</summary>
 internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
@@ -314,7 +309,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         }
 
         var running = status.Status == "running";
-        var canBeQueried = handle.Type == Jarvis.Proxmox.ApiGuestType.Lxc || status.Agent is true;
+        var canBeQueried = handle.Type == ApiGuestType.Lxc || status.Agent is true;
         var skipReason = GetSkipReason(running, canBeQueried, statusOnly);
         var internals = skipReason is null
             ? await resolver.QueryAsync(handle.Cluster, client => ReadInternalsAsync(client, handle), cancellationToken)
@@ -336,12 +331,12 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
             status.Ha?.State,
             internals.Error,
             internals.Addresses,
-            handle.Type == Jarvis.Proxmox.ApiGuestType.Lxc && status.MaxDisk is > 0
+            handle.Type == ApiGuestType.Lxc && status.MaxDisk is > 0
                 ? [new("/", null, status.Disk > 0 ? status.Disk : null, status.MaxDisk)]
                 : internals.FileSystems
         )
         {
-            MemoryIsHostUsage = running && handle.Type == Jarvis.Proxmox.ApiGuestType.Qemu && status.FreeMem is null,
+            MemoryIsHostUsage = running && handle.Type == ApiGuestType.Qemu && status.FreeMem is null,
             HasGuestText = internals.HasGuestText,
         };
     }
@@ -374,7 +369,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
                 await client.GetGuestInterfacesAsync(handle.Guest.Node, handle.Type, handle.Vmid, timeout.Token)
             );
             var fileSystems =
-                handle.Type == Jarvis.Proxmox.ApiGuestType.Lxc
+                handle.Type == ApiGuestType.Lxc
                     ? []
                     : await client.GetGuestFileSystemsAsync(handle.Guest.Node, handle.Vmid, timeout.Token);
             var listedAddresses = addresses
@@ -393,7 +388,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
             );
         }
         catch (Jarvis.Proxmox.ProxmoxException e)
-            when (e.Kind is Jarvis.Proxmox.ProxmoxFailure.NotSupported && handle.Type == Jarvis.Proxmox.ApiGuestType.Lxc)
+            when (e.Kind is Jarvis.Proxmox.ProxmoxFailure.NotSupported && handle.Type == ApiGuestType.Lxc)
         {
             return new("This Proxmox VE version does not report the addresses of containers.", [], []);
         }

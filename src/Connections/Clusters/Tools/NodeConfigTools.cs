@@ -1,11 +1,9 @@
 using System.ComponentModel;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.Tools;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads the configuration of a node. Notes are untrusted, so the node's status omits them.</summary>
 internal sealed class NodeConfigTools(FanOutQuery fanOut)

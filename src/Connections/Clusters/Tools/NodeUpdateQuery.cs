@@ -1,9 +1,7 @@
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
 
-namespace Jarvis.Server.Clusters.Tools;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads the available updates of a node, and the age of its package lists.</summary>
 internal static partial class NodeUpdateQuery

@@ -1,6 +1,4 @@
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Tools;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Selects the guests and nodes of a resource list. <c>Exclude</c> is a node, tag or pool.</summary>
 internal sealed record ResourceFilter(

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.Tools;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The value by which a resource list is sorted. <c>FreeMemory</c> and <c>Guests</c> apply to nodes.</summary>
 public enum ResourceSort

@@ -1,15 +1,10 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Net;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.Tools;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Tools that list cluster resources and search them by name, VMID, tag or IP address.</summary>
 internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource contents)
@@ -239,7 +234,7 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
                             g.Template ? "template" : FormatStatus(g.Status),
                             g.Cpu,
                             Fraction(g.Memory, g.MaxMemory),
-                            g.Type is Jarvis.Server.Clusters.State.GuestType.Container
+                            g.Type is GuestType.Container
                                 ? Fraction(g.Disk, g.MaxDisk)
                                 : null,
                             g.Pool,

@@ -1,12 +1,8 @@
 using System.ComponentModel;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.Tools;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The read-only tool for the content of storages.</summary>
 internal sealed class StorageTools(TargetResolver resolver)

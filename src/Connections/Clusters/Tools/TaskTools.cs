@@ -1,17 +1,12 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Clusters.Tools;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Read-only tools for Proxmox tasks and their logs.</summary>
 internal sealed class TaskTools(

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Home.HomeAssistant;
+namespace Jarvis.Connections.Home;
 
 /// <summary>Home Assistant is unreachable or rejected a request. The message can be shown to users.</summary>
 internal sealed class HomeException(string message) : Exception(message)

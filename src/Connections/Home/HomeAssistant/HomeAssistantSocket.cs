@@ -3,10 +3,10 @@ using System.Net.WebSockets;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Home.HomeAssistant;
+namespace Jarvis.Connections.Home;
 
 /// <summary>
 /// An authenticated session on the Home Assistant WebSocket API. Pings detect a half-open connection.

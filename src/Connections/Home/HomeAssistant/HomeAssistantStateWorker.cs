@@ -1,12 +1,11 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Home.HomeAssistant;
+namespace Jarvis.Connections.Home;
 
 /// <summary>An immutable snapshot of the last reported Home Assistant state, replaced on every change.</summary>
 internal sealed record HomeSnapshot(

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Home.HomeAssistant;
+namespace Jarvis.Connections.Home;
 
 /// <summary>A thermostat's attributes other than its mode. Values that it does not report are null.</summary>
 internal sealed record Climate(

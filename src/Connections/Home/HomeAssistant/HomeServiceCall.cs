@@ -1,11 +1,10 @@
 using System.Net.WebSockets;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Home.HomeAssistant;
+namespace Jarvis.Connections.Home;
 
 /// <summary>
 /// Calls a Home Assistant service over the WebSocket API. Before September 2026 the REST API answered a rejected call

@@ -1,10 +1,9 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Home.Presence;
+namespace Jarvis.Connections.Home;
 
 /// <summary>An entry in a node's neighbor (ARP) table.</summary>
 public sealed record Neighbor(string Address, string? Mac, string Interface, bool Answers);

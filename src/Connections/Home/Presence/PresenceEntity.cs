@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Home.Presence;
+namespace Jarvis.Connections.Home;
 
 /// <summary>A resident's presence from a point in time.</summary>
 internal sealed class PresenceEntity

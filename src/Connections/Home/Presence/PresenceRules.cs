@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Home.Presence;
+namespace Jarvis.Connections.Home;
 
 /// <summary>
 /// Whether a resident is home, and since when. Without an observed arrival or departure, the real start time is

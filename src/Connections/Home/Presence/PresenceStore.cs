@@ -1,8 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Home.Presence;
+namespace Jarvis.Connections.Home;
 
 /// <summary>
 /// Stores arrivals and departures. Every method throws <see cref="DbException"/> if the database is unavailable.

@@ -1,11 +1,10 @@
 using System.Text.Json;
-using Jarvis.Server.Cameras;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Events;
-using Jarvis.Server.Home.HomeAssistant;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Cameras;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Home.Presence;
+namespace Jarvis.Connections.Home;
 
 /// <summary>
 /// Tracks arrivals and departures from Home Assistant entities, phones on the network and faces recognized at an

@@ -1,8 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Hosts.Commands;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// Runs commands that must not be interrupted, such as package installations. Once started, a command runs to

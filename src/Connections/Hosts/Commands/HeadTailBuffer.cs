@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace Jarvis.Server.Hosts.Commands;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Keeps the beginning and the end of a stream of unlimited length.</summary>
 internal sealed class HeadTailBuffer(int maxBytes)

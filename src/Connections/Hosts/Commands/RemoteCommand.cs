@@ -1,7 +1,6 @@
 using System.Globalization;
-using Jarvis.Server.Hosts.Ssh;
 
-namespace Jarvis.Server.Hosts.Commands;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>A program and its arguments, which reach the host without shell interpretation.</summary>
 internal sealed record RemoteCommand(params IReadOnlyList<string> Arguments)

@@ -1,10 +1,9 @@
 using System.Globalization;
 using System.Text;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 using Renci.SshNet;
 
-namespace Jarvis.Server.Hosts.Commands;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Runs commands on hosts. A command that is cancelled or times out is killed on the host.</summary>
 internal sealed class SshCommandRunner(SshConnectionPool pool, OutboundTransport transport)

@@ -1,7 +1,7 @@
 using System.Formats.Tar;
 using System.IO.Compression;
 
-namespace Jarvis.Server.Hosts.ConfigFiles;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>A configuration file or symbolic link. <c>Path</c> is absolute; a link has no content.</summary>
 internal sealed record HostConfigFile(string Path, ReadOnlyMemory<byte> Content)

@@ -1,7 +1,4 @@
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
-
-namespace Jarvis.Server.Hosts.ConfigFiles;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// The command that archives a node's configuration. Its <c>sudo</c> rule allows exactly these arguments, so they must

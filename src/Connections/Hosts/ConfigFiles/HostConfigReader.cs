@@ -1,12 +1,10 @@
 using System.Buffers.Text;
 using System.Text;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Hosts.ConfigFiles;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>A node's configuration files, and the paths of the files that were left out as secrets.</summary>
 internal sealed record HostConfigSnapshot(IReadOnlyList<HostConfigFile> Files, IReadOnlyList<string> ExcludedPaths);

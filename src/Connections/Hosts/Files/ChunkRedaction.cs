@@ -1,7 +1,7 @@
 using System.Text;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Hosts.Files;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// Redacts a part of a file together with the text around it. By itself, a part that starts after <c>password:</c>, or

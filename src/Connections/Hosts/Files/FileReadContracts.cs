@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Hosts.Files;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>A result about a node's file, or about a file in the guest <c>vmid</c> on that node.</summary>
 public abstract record FileResult

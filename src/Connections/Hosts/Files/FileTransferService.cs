@@ -2,11 +2,9 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
 using Renci.SshNet;
 
-namespace Jarvis.Server.Hosts.Files;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// The destination of a write: the resolved folder, the full path, and the file that is already there, if any.

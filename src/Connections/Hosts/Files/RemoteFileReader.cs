@@ -1,11 +1,9 @@
 using System.Globalization;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Formatting;
 using Renci.SshNet.Common;
 
-namespace Jarvis.Server.Hosts.Files;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>A byte range of a file on a host.</summary>
 internal sealed record FilePart(RemoteFileInfo File, ReadOnlyMemory<byte> Bytes);

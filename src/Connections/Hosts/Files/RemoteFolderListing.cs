@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Hosts.Files;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>An entry in a folder. Bytes of the name that are not valid UTF-8 are written as <c>\xNN</c>.</summary>
 internal sealed record RemoteFolderEntry(string Name, char Kind, long Size, DateTimeOffset ChangedAt);

@@ -1,8 +1,7 @@
 using System.Globalization;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Commands;
 
-namespace Jarvis.Server.Hosts.Files;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>A file or folder on a host, with all symlinks resolved.</summary>
 /// <param name="Path">The resolved path.</param>

@@ -1,8 +1,8 @@
 using System.Globalization;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Hosts.Files;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>A read-only stream that counts the bytes read from another stream and enforces a limit.</summary>
 internal sealed class SizeLimitedStream(Stream inner, long maxBytes) : Stream

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Hosts.Files;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// Hands a file from a user's browser to the tool that writes it. The browser sends the content only once the tool is

@@ -1,11 +1,10 @@
 using System.Security.Claims;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Hosts.Files;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// <c>/api/files/uploads</c>: receives the content that <c>upload_file</c> and <c>upload_iso</c> write. Content is read

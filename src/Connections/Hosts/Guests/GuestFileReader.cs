@@ -1,10 +1,9 @@
 using System.Globalization;
 using System.Text;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Files;
 
-namespace Jarvis.Server.Hosts.Guests;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>A path in a guest.</summary>
 /// <param name="Path">The real path, without links. For a file, the guest reports it after opening the file.</param>

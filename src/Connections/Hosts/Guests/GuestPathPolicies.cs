@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
 
-namespace Jarvis.Server.Hosts.Guests;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Lists the folders of a guest's Compose projects. They come from labels, and are untrusted.</summary>
 internal interface IProjectFolderSource

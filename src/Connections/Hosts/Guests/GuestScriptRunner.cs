@@ -1,13 +1,10 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform.Hosting;
 
-namespace Jarvis.Server.Hosts.Guests;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>One of Jarvis's own shell scripts. It can use the functions of <c>guest-prelude.sh</c>.</summary>
 /// <param name="Text">The script, in ASCII.</param>

@@ -1,10 +1,9 @@
 using System.Text;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Hosts.Guests;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>The matching lines by the name of their file, and the number of files that were not searched.</summary>
 internal sealed record TextMatches(IReadOnlyDictionary<string, IReadOnlyList<string>> Lines, int Skipped);

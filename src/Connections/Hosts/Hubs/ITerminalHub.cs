@@ -1,10 +1,10 @@
-namespace Jarvis.Server.Hosts.Hubs;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>The server methods of <c>/hubs/terminal</c> (MessagePack). A connection has one terminal.</summary>
 public interface ITerminalHub
 {
     /// <summary>
-    /// Opens a terminal. <see cref="ITerminalClient.Ready"/> or <see cref="ITerminalClient.Failed"/> follows.
+    /// Opens a terminal. <see cref="ITerminalHubClient.Ready"/> or <see cref="ITerminalHubClient.Failed"/> follows.
     /// </summary>
     /// <param name="cluster">The cluster's key.</param>
     /// <param name="target">
@@ -22,7 +22,7 @@ public interface ITerminalHub
     Task Attach(string sessionId, long cursor);
 
     /// <summary>
-    /// Sends keyboard input. At most 256 KiB may be unacknowledged, see <see cref="ITerminalClient.Taken"/>.
+    /// Sends keyboard input. At most 256 KiB may be unacknowledged, see <see cref="ITerminalHubClient.Taken"/>.
     /// </summary>
     Task Input(byte[] bytes);
 
@@ -38,7 +38,7 @@ public interface ITerminalHub
 }
 
 /// <summary>The client methods of <c>/hubs/terminal</c>.</summary>
-public interface ITerminalClient
+public interface ITerminalHubClient
 {
     /// <summary>
     /// Precedes <see cref="Ready"/> if the terminal is the guest's Proxmox console, which stays signed in after it closes.

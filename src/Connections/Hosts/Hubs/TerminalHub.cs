@@ -1,17 +1,14 @@
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Hosts.Terminals;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Realtime;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.SignalR;
 
-namespace Jarvis.Server.Hosts.Hubs;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary><c>/hubs/terminal</c>: terminals on nodes and in guests.</summary>
 [Authorize(Policies.Operator), AllowScoped]
 internal sealed class TerminalHub(TerminalService sessions, TerminalOutputForwarder forwarder)
-    : Hub<ITerminalClient>,
+    : Hub<ITerminalHubClient>,
         ITerminalHub
 {
     private const string ItemKey = "terminal";

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Realtime;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Hosts.Hubs;
+namespace Jarvis.Connections.Hosts;
 
 internal static class TerminalHubSetup
 {

@@ -1,16 +1,15 @@
-using Jarvis.Server.Hosts.Terminals;
-using Jarvis.Server.Platform.Realtime;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Hosts.Hubs;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// Forwards terminal output to clients. Each terminal waits only for its own client, so a slow or flooded one does not
 /// delay the others.
 /// </summary>
 internal sealed partial class TerminalOutputForwarder(
-    IHubContext<TerminalHub, ITerminalClient> hub,
+    IHubContext<TerminalHub, ITerminalHubClient> hub,
     IOptions<HubsOptions> limits,
     ILogger<TerminalOutputForwarder> log
 )

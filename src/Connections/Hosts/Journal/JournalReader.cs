@@ -1,12 +1,8 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
 
-namespace Jarvis.Server.Hosts.Journal;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>A period of a node's journal.</summary>
 internal sealed record JournalPeriod(string Node, DateTimeOffset From, DateTimeOffset Until)

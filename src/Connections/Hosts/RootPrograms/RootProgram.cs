@@ -1,9 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
 
-namespace Jarvis.Server.Hosts.RootPrograms;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// A script that an administrator installs on a node to turn on a feature that needs root. It takes no arguments, reads

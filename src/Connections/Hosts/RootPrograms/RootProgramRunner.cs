@@ -1,10 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Tools;
 
-namespace Jarvis.Server.Hosts.RootPrograms;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>A request that a root program has rejected before it changed anything.</summary>
 /// <param name="Code">The program's name for the cause, by which Jarvis adds advice or a command.</param>

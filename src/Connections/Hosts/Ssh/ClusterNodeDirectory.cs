@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Lists the nodes of the monitored clusters for the SSH feature.</summary>
 internal sealed class ClusterNodeDirectory(LiveClusters clusters) : INodeDirectory

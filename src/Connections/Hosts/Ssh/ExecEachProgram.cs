@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// A program on each node that runs one script in several containers, so that sudo logs one command instead of one for

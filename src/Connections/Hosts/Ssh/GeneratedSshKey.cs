@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using Renci.SshNet;
 using Renci.SshNet.Security;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>An Ed25519 key that Jarvis generated. Not a record, so that formatting it never prints the key.</summary>
 internal sealed class GeneratedSshKey

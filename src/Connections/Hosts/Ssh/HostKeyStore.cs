@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>An SSH host key: its algorithm, and its fingerprint as <c>ssh-keygen -l</c> prints it.</summary>
 public sealed record HostKey(string Kind, string Fingerprint);

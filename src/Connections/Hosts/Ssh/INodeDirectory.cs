@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Lists the known clusters and nodes, which is all that the SSH feature needs from the clusters.</summary>
 internal interface INodeDirectory

@@ -1,9 +1,6 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.ConfigFiles;
-using Jarvis.Server.Hosts.Temperatures;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// Builds the idempotent shell command that prepares a node for SSH: it creates an account with only the rights that

@@ -1,7 +1,7 @@
+using Jarvis.Platform.Demo;
 using Jarvis.Safety;
-using Jarvis.Server.Demo;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Connects the SSH feature to the demo's local SSH server.</summary>
 internal sealed class SimulatedHosts(DemoSimulator simulator, DemoShell shell)

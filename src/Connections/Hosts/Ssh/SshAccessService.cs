@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Persistence;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Sets up, changes and turns off the SSH access to a cluster with a generated key.</summary>
 internal sealed partial class SshAccessService(

@@ -2,11 +2,10 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>The SSH access to a cluster that was set up in the dashboard or by the installer.</summary>
 internal sealed record SshAccess(GeneratedSshKey Key)

@@ -1,14 +1,12 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary><c>/api/ssh</c>: the SSH setup of the clusters, and the status and host keys of their nodes.</summary>
 internal static class SshApi

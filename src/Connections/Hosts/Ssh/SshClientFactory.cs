@@ -1,12 +1,12 @@
 using System.Data.Common;
 using System.Net.Sockets;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 using Renci.SshNet;
 using Renci.SshNet.Common;
 using SshNet.Agent;
 using ConnectionInfo = Renci.SshNet.ConnectionInfo;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Connects to hosts whose host key has been accepted.</summary>
 internal sealed class SshClientFactory(HostKeyStore keys)

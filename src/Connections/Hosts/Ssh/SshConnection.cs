@@ -1,8 +1,7 @@
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Platform.Core;
 using Renci.SshNet;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// What a connection is used for. Each purpose has its own connection, so that long operations never block short ones:

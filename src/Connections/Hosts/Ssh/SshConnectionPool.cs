@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Holds the connections to all hosts. A failure of one does not affect the others.</summary>
 internal sealed class SshConnectionPool(SshClientFactory clients, TimeProvider time, WorkerSupervisor supervisor)

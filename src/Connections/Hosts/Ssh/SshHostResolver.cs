@@ -1,7 +1,7 @@
 using System.IO.Enumeration;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>The SSH connection settings of a node.</summary>
 public sealed record SshHost(

@@ -1,8 +1,7 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using Jarvis.Server.Hosts.Commands;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// A node's SSH status: not configured, key awaiting verification, key changed, ready, failed, or not tested yet.

@@ -1,6 +1,6 @@
-using Jarvis.Server.Search;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 internal sealed class SshIntegrationStatus(SshHostResolver hosts) : IIntegrationStatus
 {

@@ -1,10 +1,10 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 using Renci.SshNet;
 using Renci.SshNet.Common;
 
-namespace Jarvis.Server.Hosts.Ssh;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Loads SSH key files. An <see cref="InvalidDataException"/> names the cause and never contains a secret.</summary>
 internal static partial class SshKeyFile

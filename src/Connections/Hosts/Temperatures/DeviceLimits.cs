@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Hosts.Temperatures;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Derives temperature limits from what a device reports, and judges a temperature against them.</summary>
 internal static class DeviceLimits

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Hosts.Temperatures;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// Decides when a disk is queried, and holds its last temperature. A query can wake a hard disk or reset its spin-down

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Hosts.Temperatures;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Tells a failed fan from an unused header: both report 0 RPM, but only the fan used to turn.</summary>
 internal sealed class FanTracker

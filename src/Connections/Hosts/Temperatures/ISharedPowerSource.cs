@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Hosts.Temperatures;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Meters outside a node, such as its UPS.</summary>
 internal interface ISharedPowerSource

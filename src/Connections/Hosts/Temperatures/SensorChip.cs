@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Hosts.Temperatures;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>A sensor chip or thermal zone in sysfs.</summary>
 /// <param name="place">Its folder, such as <c>hwmon3</c>. The number can change with each boot.</param>

@@ -1,8 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Telemetry;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Hosts.Temperatures;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>The Prometheus series of the nodes' sensors. An unknown value and an unused fan header have no series.</summary>
 internal sealed class SensorGaugeSource(LiveClusters clusters, IOptions<MetricsOptions> options, TimeProvider time)

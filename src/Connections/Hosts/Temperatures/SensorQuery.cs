@@ -1,7 +1,6 @@
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Hosts.Temperatures;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>The slow sources that one run of <c>read-sensors.sh</c> reads in addition to the kernel's sensor chips.</summary>
 /// <param name="Disks">Kernel names, such as <c>sda</c>.</param>

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Hosts.Temperatures;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>The output of one run of <c>read-sensors.sh</c>. The readings have no state yet.</summary>
 internal sealed record SensorReport

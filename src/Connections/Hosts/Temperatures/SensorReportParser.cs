@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Hosts.Temperatures;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Parses the output of <c>read-sensors.sh</c>. Lines that it does not understand are skipped.</summary>
 internal static partial class SensorReportParser

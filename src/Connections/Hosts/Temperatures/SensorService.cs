@@ -1,11 +1,9 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Hosts.Commands;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Demo;
 
-namespace Jarvis.Server.Hosts.Temperatures;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Reads the sensors of a node, for the poller and the tool, and publishes them in the cluster's state.</summary>
 internal sealed class SensorService(DemoSimulator demo, MetricHistory history, TimeProvider time)

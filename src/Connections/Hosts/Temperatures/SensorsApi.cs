@@ -1,12 +1,9 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Hosts.Temperatures;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>The last poll of a node's sensors.</summary>
 /// <param name="Sensors">Empty if there is no current reading.</param>

@@ -1,9 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Hosts.Temperatures;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// Reads the temperatures, fans and power of nodes over SSH, because the Proxmox API does not report them. Nodes

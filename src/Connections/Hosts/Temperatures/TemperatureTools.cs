@@ -1,12 +1,10 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
 
-namespace Jarvis.Server.Hosts.Temperatures;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>The tool that reads the sensors of a node.</summary>
 [RequiresIntegration(Integration.Ssh)]

@@ -1,6 +1,6 @@
 using Jarvis.Proxmox;
 
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// A guest's console. Everyone who opens it shares the same console, which keeps running when nobody is connected.

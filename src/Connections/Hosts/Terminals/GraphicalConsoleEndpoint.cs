@@ -1,11 +1,8 @@
 using System.Globalization;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// <c>/hubs/console/{cluster}/{vmid}</c>: the WebSocket of a graphical console. It is under <c>/hubs</c> because

@@ -1,9 +1,8 @@
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 internal sealed record GraphicalConsoleRequest(CurrentUser User, string ClientAddress, string Cluster, int Vmid);
 

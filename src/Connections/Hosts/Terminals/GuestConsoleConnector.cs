@@ -1,9 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>A console cannot be opened. The refusal gives the cause and the next step.</summary>
 internal sealed class ConsoleRefusedException(TerminalRefusal refusal) : Exception(refusal.Message)

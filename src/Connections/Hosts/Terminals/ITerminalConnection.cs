@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>The remote end of a terminal. All calls block the calling thread.</summary>
 internal interface ITerminalConnection : IDisposable

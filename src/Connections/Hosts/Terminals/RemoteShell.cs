@@ -1,11 +1,9 @@
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 using Renci.SshNet;
 using Renci.SshNet.Common;
 using Renci.SshNet.Messages.Connection;
 
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// How a terminal's program exited. Both values are null if the connection was lost or closed by this server.

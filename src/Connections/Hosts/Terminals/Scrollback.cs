@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// A ring buffer of a terminal's latest output, for clients that attach late or reconnect. With backpressure, the

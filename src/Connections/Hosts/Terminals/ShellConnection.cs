@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>A shell on a node, or in a container through its node.</summary>
 internal sealed class ShellConnection(RemoteShell shell, string node) : ITerminalConnection

@@ -1,11 +1,9 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Why a terminal cannot be opened. Part of a hub message, so it has no HTTP status.</summary>
 public sealed record TerminalRefusal(string Code, string Message);

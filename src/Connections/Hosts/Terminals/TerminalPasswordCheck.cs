@@ -1,9 +1,8 @@
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Sessions;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Requires a recently entered password for terminals and graphical consoles.</summary>
 internal sealed class TerminalPasswordCheck(

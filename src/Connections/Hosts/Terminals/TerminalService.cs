@@ -1,14 +1,12 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Events;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// Opens terminals. Each is written to the event log before it opens and again when it ends.

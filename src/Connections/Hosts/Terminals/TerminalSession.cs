@@ -1,11 +1,10 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
 
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>What a terminal connects to: a node, a container on the node, or a guest's Proxmox console.</summary>
 public sealed record TerminalTarget(string Cluster, string Node, int? Vmid, string Title, bool IsConsole = false)

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Auth;
+using Jarvis.Platform.Auth;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Holds the open terminals, and limits the number of terminals and graphical consoles.</summary>
 internal sealed class TerminalSessionRegistry(IOptions<TerminalOptions> options)

@@ -1,7 +1,7 @@
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Closes terminals that are idle, have lost their client or their access, or are open at shutdown.</summary>
 internal sealed class TerminalTimeoutWorker(

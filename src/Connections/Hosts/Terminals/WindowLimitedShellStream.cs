@@ -2,7 +2,7 @@ using System.Reflection;
 using Renci.SshNet;
 using Renci.SshNet.Common;
 
-namespace Jarvis.Server.Hosts.Terminals;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// Opens an SSH.NET shell stream with a small receive window. The library's window is fixed at 2 GB, so a throttled

@@ -1,9 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Hosts.Tools;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Restarts one of the services that Proxmox's API controls, on a node without SSH.</summary>
 internal sealed class ApiServiceRestarter(TargetResolver resolver, ProxmoxTaskRunner tasks)
@@ -51,7 +50,7 @@ internal sealed class ApiServiceRestarter(TargetResolver resolver, ProxmoxTaskRu
             cluster,
             client,
             $"Restart {name} on {node}",
-            async token => await client.ControlServiceAsync(node, name, Jarvis.Proxmox.NodeServiceAction.Restart, token),
+            async token => await client.ControlServiceAsync(node, name, NodeServiceAction.Restart, token),
             run,
             cancellationToken
         );

@@ -1,10 +1,8 @@
 using System.Globalization;
 using System.Text;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Hosts.Tools;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Runs one script in several containers of a node, with one privileged command.</summary>
 internal sealed class ContainerBatchRunner(SshHostResolver hosts, SshCommandRunner commands)

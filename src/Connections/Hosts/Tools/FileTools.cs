@@ -2,14 +2,12 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Text;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
+using Jarvis.Platform.WebAccess;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
-using Jarvis.Server.WebAccess;
 
-namespace Jarvis.Server.Hosts.Tools;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Tools that transfer and write files on nodes.</summary>
 [RequiresIntegration(Integration.Ssh)]

@@ -1,12 +1,11 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Hosts.Tools;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>A program with its arguments, to run as root inside a guest.</summary>
 internal sealed record GuestCommand(IReadOnlyList<string> Arguments, TimeSpan Timeout)

@@ -1,12 +1,11 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Hosts.Tools;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// Tools that run commands inside guests: in a VM through its guest agent, in a container through SSH to its node.
@@ -141,7 +140,7 @@ internal sealed class GuestCommandTools(
 
     private GuestHandle RequireRunning(GuestHandle handle)
     {
-        if (handle.Guest.Status is not Jarvis.Server.Clusters.State.GuestStatus.Running)
+        if (handle.Guest.Status is not GuestStatus.Running)
         {
             throw new WrongStateException($"Cannot run a command in {handle.DisplayName}: it is not running.");
         }

@@ -1,11 +1,10 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Hosting;
 
-namespace Jarvis.Server.Hosts.Tools;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Runs commands as root inside a guest. The demo's guests, also its containers, answer in this process.</summary>
 internal sealed class GuestShellService(GuestCommandRunner commands, SimulatedHosts simulatedHosts, DemoSimulator demo)

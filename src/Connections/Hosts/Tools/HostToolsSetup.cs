@@ -1,8 +1,6 @@
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Hosts.Guests;
-using Jarvis.Server.Hosts.RootPrograms;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Hosts.Tools;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Registers the services that the tools for commands on nodes and guests share.</summary>
 internal static class HostToolsSetup

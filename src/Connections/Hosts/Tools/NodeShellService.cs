@@ -1,13 +1,9 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Hosts.Tools;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>
 /// The output and exit code of a command on a node or in a guest. A nonzero exit code is a result, not a tool failure.

@@ -1,10 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Hosts.Tools;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>The space of a ZFS dataset without its children.</summary>
 internal sealed record DatasetSpace(string Name, long Written, long Reserved, long Snapshots);

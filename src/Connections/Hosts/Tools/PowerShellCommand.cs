@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Jarvis.Server.Hosts.Tools;
+namespace Jarvis.Connections.Hosts;
 
 /// <summary>Builds the guest agent command that runs a script on Windows.</summary>
 internal static class PowerShellCommand

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Base class for a forward-only stream that reads asynchronously from another stream and disposes it.</summary>
 internal abstract class AsyncReadOnlyStream(Stream inner) : Stream

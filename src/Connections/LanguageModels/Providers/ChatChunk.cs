@@ -1,4 +1,4 @@
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// The non-text content of a stream chunk. A token count with zero input reports only the output tokens.

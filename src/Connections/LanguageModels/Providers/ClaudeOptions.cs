@@ -1,10 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.LanguageModels.Providers.Presets;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Settings for Claude, through Anthropic's Messages API. Claude is skipped if there is no API key.</summary>
 public sealed class ClaudeOptions : ModelOptions

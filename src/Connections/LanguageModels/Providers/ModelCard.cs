@@ -1,4 +1,4 @@
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>A model's capabilities and price.</summary>
 internal sealed record ModelCard(string Id, int ContextTokens, int MaxOutputTokens, Price Price, bool CallsTools)

@@ -1,8 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>The settings that every model in the configuration has.</summary>
 public abstract class ModelOptions : IValidatableObject

@@ -1,16 +1,9 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.Providers.Middleware;
-using Jarvis.Server.LanguageModels.Providers.Presets;
-using Jarvis.Server.LanguageModels.Providers.Protocols;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>A model at a hosted service or a local server. The router chooses between providers by their cards.</summary>
 internal sealed class ModelProvider(

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
-using static Jarvis.Server.LanguageModels.Providers.ProviderJson;
+using static Jarvis.Connections.LanguageModels.ProviderJson;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>What Ollama's <c>/api/show</c> reports about a model.</summary>
 internal sealed record OllamaModel(float Temperature, float TopP, bool IsTextOnly)

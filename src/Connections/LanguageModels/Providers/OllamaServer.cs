@@ -1,9 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Reads what only Ollama's own API reports. A server that does not have that API is not asked again.</summary>
 internal sealed class OllamaServer(ModelSettings settings, Func<HttpClient> createClient, TimeProvider clock)

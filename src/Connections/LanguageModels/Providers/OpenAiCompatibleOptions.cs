@@ -1,10 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.LanguageModels.Providers.Presets;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Models of OpenAI, Gemini, and servers with OpenAI's chat API, such as llama.cpp, Ollama or vLLM (<c>Agent:OpenAiCompatible:0:…</c>).

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Unsigned reasoning that an OpenAI-compatible server streamed in a field of its own. It is sent back in the same

@@ -1,12 +1,9 @@
 using System.Data.Common;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.Providers.Middleware;
-using Jarvis.Server.LanguageModels.Providers.Pseudonymization;
-using Jarvis.Server.LanguageModels.Spending;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>A provider in the fallback order. A skipped provider has no client.</summary>
 internal sealed record ProviderChainEntry(string Name, ModelCard? Card, IChatClient? Client, string? SkipReason)

@@ -1,10 +1,10 @@
 using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Platform.Formatting;
-using static Jarvis.Server.LanguageModels.Providers.ProviderJson;
+using Jarvis.Platform.Core;
+using static Jarvis.Connections.LanguageModels.ProviderJson;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Turns a provider's error into a message with the provider's own reason and the next step.</summary>
 internal sealed class ProviderErrors(string provider, Func<string> getKeyLocation)

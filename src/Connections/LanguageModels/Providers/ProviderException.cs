@@ -1,4 +1,4 @@
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Why a provider request failed. The member names appear in error codes and metrics.</summary>
 internal enum ProviderErrorKind

@@ -1,7 +1,6 @@
-using Jarvis.Server.LanguageModels.Providers.Presets;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Decides which headers a provider gets. The SDKs add details of this machine and headers from environment variables, and require

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// The HTTP handler for a provider. It always verifies certificates, never follows redirects, limits the response size,

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Lenient readers for provider JSON: a missing field or one of another type yields the default.</summary>
 internal static class ProviderJson

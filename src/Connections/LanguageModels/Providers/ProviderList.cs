@@ -1,9 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 internal delegate ModelProvider ModelProviderFactory(ModelSettings settings, ApiKeySource key);
 

@@ -1,13 +1,7 @@
-using Jarvis.Server.LanguageModels.Providers.Middleware;
-using Jarvis.Server.LanguageModels.Providers.Pseudonymization;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>The entries of <c>Agent:OpenAiCompatible</c>.</summary>
 internal sealed class ConfiguredProviders

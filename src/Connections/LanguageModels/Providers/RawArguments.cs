@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Preserves the arguments of a tool call exactly as the model wrote them. A dictionary would drop duplicate keys,

@@ -1,8 +1,7 @@
-using Jarvis.Server.LanguageModels.Providers;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.LanguageModels.Registry;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>A model that was added in Settings.</summary>
 internal sealed class ModelEntity

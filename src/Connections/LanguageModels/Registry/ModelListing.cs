@@ -1,11 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Outbound;
-using static Jarvis.Server.LanguageModels.Providers.ProviderJson;
+using Jarvis.Platform.Core;
+using static Jarvis.Connections.LanguageModels.ProviderJson;
 
-namespace Jarvis.Server.LanguageModels.Registry;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>A model that a provider offers. Prices are US dollars per million tokens. Null means not reported.</summary>
 public sealed record AvailableModel(

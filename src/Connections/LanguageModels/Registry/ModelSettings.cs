@@ -1,8 +1,6 @@
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Providers.Presets;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.LanguageModels.Registry;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Claude, or any other provider.</summary>
 public enum ModelKind

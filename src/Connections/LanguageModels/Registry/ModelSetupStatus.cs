@@ -1,6 +1,4 @@
-using Jarvis.Server.LanguageModels.Providers;
-
-namespace Jarvis.Server.LanguageModels.Registry;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Reports whether any model is configured, for features that need no further details.</summary>
 internal sealed class ModelSetupStatus(ProviderList providers)

@@ -1,9 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.LanguageModels.Registry;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Stores the models that were added in Settings. Every method throws <see cref="DbException"/> if the database is

@@ -1,7 +1,6 @@
-using Jarvis.Server.LanguageModels.Providers;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Requests;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Request options for summaries, notes and image descriptions.</summary>
 internal static class BackgroundJobOptions

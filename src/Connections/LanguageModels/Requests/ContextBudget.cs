@@ -1,10 +1,8 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.ToolResults;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Requests;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Fits a conversation into a model's context window. The newest messages have priority, tool results stay whole while

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Requests;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// A declared tool through which a model calls undeclared ones. Models often skip the indirection and call such a tool by its

@@ -1,12 +1,8 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Requests;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>A model's summary, the name of the model, and the cost in microdollars.</summary>
 internal sealed record LlmSummary(string Text, string Model, long CostMicros);

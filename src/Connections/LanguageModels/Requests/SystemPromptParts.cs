@@ -1,6 +1,6 @@
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Requests;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// The two parts of the system prompt: fixed rules before the conversation, and the current state appended to the last

@@ -1,9 +1,9 @@
 using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Requests;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Declares tools to a model, and repairs the calls that it returns.</summary>
 internal static class ToolCalling

@@ -1,6 +1,4 @@
-using Jarvis.Server.LanguageModels.Providers;
-
-namespace Jarvis.Server.LanguageModels.Selection;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Ranks the models for one conversation.</summary>
 /// <param name="models">All configured models.</param>

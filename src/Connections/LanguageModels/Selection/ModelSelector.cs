@@ -1,7 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.Providers;
 
-namespace Jarvis.Server.LanguageModels.Selection;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Chooses an available model for work outside a chat turn, such as a summary or an investigation.</summary>
 internal sealed class ModelSelector(ProviderChain chain)

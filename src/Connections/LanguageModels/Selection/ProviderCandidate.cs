@@ -1,8 +1,7 @@
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.Providers;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Selection;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// A chat client that can answer a turn: a provider's model, or the built-in assistant, which has no model card.

@@ -1,9 +1,6 @@
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Providers.Presets;
-using Jarvis.Server.LanguageModels.Registry;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.LanguageModels.Spending;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>The rows of <c>Agent:Prices</c>.</summary>
 internal sealed class ConfiguredPrices

@@ -1,8 +1,7 @@
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.LanguageModels.Spending;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Model spending. Amounts are in millionths of a US dollar, and days are UTC.</summary>
 /// <param name="Today">Spent today, including reservations for requests in progress.</param>

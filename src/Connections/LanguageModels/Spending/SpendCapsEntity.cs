@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.LanguageModels.Spending;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>The spending caps that were set in the web UI, in microdollars.</summary>
 internal sealed class SpendCapsEntity

@@ -1,11 +1,10 @@
 using System.Data.Common;
 using System.Globalization;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.LanguageModels.Spending;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Identifies the conversation, provider and model that a request is charged to.</summary>
 internal sealed record SpendCharge(string Session, string Provider, string Model);

@@ -2,11 +2,9 @@ using System.Data.Common;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Spending;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Enforces the spending caps. Reserves the maximum cost before a request, then settles the actual cost and adds it to

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 
-namespace Jarvis.Server.LanguageModels.ToolResults;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Reads optional values from JSON tool results.</summary>
 internal static class JsonElementExtensions

@@ -2,9 +2,9 @@ using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.LanguageModels.ToolResults;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Prepares a result for <see cref="ResultShaper"/>. It removes progress lines and the log of a successful task, and adds

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Jarvis.Server.LanguageModels.ToolResults;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>The meaning of the field names and values that tool results share, from <c>result-fields.txt</c>.</summary>
 internal static class ResultFields

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.LanguageModels.ToolResults;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Shapes any tool's JSON result for a model: first a summary of the problems, then the data without empty fields. In a

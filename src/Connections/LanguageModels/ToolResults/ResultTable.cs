@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Server.LanguageModels.ToolResults;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Rows as a table that says nothing twice: a value that all rows share is stated once, equal columns are merged, and

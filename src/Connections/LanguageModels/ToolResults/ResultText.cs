@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.ToolResults;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// The text of a result for a model, most important part first. The history stores all of it, with the places where it

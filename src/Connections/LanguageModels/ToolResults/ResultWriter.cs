@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 using static System.FormattableString;
 
-namespace Jarvis.Server.LanguageModels.ToolResults;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>A line of a result. A line that belongs to a <paramref name="List"/> can be left out of the overview.</summary>
 /// <param name="Text">The line.</param>

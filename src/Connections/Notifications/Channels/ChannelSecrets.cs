@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>The secrets of the channels and the heartbeat, in one file each.</summary>
 internal sealed class ChannelSecrets(SecretProtector protector) : SecretFiles(protector, "notifications", "secret");

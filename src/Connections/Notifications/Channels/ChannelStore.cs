@@ -1,9 +1,9 @@
 using System.Data.Common;
 using System.Text.Json;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>A configured channel. Its secrets are stored in a separate file.</summary>
 /// <param name="Id">The ID, which is never reused.</param>

@@ -1,9 +1,8 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>A Discord webhook. Sends one message per thread and edits it on updates.</summary>
 internal sealed partial class DiscordChannel(ChannelHttpClient http) : NotificationChannel

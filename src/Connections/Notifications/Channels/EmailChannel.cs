@@ -1,13 +1,12 @@
 using System.Net.Sockets;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Outbound;
 using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;
 using MimeKit;
 
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Plain-text email over SMTP. Messages of one thread form one conversation.</summary>
 internal sealed class EmailChannel(TimeProvider time) : NotificationChannel

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 internal sealed class GotifyChannel(ChannelHttpClient http) : NotificationChannel
 {

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>A button below a message. The chat service returns <c>Data</c> when a user presses it.</summary>
 internal sealed record MessageButton(string Label, string Data);

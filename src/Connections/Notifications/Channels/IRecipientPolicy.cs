@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Returns what a recipient may see of a notification, or null for nothing.</summary>
 /// <param name="notification">The whole notification.</param>

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Reduces the text of a problem to what a phone's lock screen shows. The linked page has the rest.</summary>
 internal static class LockScreenText

@@ -1,13 +1,12 @@
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Outbound;
 using MQTTnet;
 using MQTTnet.Exceptions;
 using MQTTnet.Protocol;
 
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Publishes the webhook channel's JSON to an MQTT topic. The broker acknowledges each message.</summary>
 internal sealed class MqttChannel : NotificationChannel

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Whether and how a channel updates a message after sending it.</summary>
 public enum MessageUpdateMode

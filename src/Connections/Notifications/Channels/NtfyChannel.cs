@@ -2,10 +2,10 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>
 /// ntfy, at ntfy.sh or self-hosted. With ntfy 2.16 or later, a new message replaces the previous one of its thread.

@@ -1,7 +1,7 @@
 using System.Buffers.Text;
 using System.Security.Cryptography;
 
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>
 /// The VAPID key pair that identifies this server to push services. It is generated on first use. Losing it invalidates

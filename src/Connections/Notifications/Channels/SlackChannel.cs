@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>A Slack incoming webhook.</summary>
 internal sealed class SlackChannel(ChannelHttpClient http) : NotificationChannel

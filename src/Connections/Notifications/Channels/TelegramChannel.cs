@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>A Telegram bot. Sends one message per thread and edits it on updates.</summary>
 internal sealed partial class TelegramChannel(ChannelHttpClient http, IMessageButtonSource? buttonSource = null)

@@ -2,9 +2,9 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Notifications.Channels;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Posts JSON to a custom endpoint, signed according to standardwebhooks.com.</summary>
 internal sealed class WebhookChannel(ChannelHttpClient http, TimeProvider time) : NotificationChannel

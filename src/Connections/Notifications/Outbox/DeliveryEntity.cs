@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Notifications.Outbox;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>A queued or finished delivery.</summary>
 internal sealed class DeliveryEntity

@@ -1,6 +1,4 @@
-using Jarvis.Server.Notifications.Channels;
-
-namespace Jarvis.Server.Notifications.Outbox;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Decides whether the queued alerts of this process reach a user, in the main instance and in a watcher.</summary>
 internal sealed class DeliveryHealth(NotificationOutbox outbox, ChannelStore channels)

@@ -1,8 +1,7 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Notifications.Outbox;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>The delivery state of a message on one channel. Undelivered messages continue to be retried.</summary>
 public sealed record MessageDeliveryStatus(string Channel, DeliveryState State);

@@ -1,10 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Notifications.Outbox;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>
 /// Compares a notification with the earlier ones in its thread and queues it in the outbox. Each thread has one

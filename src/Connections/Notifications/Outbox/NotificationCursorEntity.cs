@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Notifications.Outbox;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>The last event that was checked for notifications.</summary>
 internal sealed class NotificationCursorEntity

@@ -1,11 +1,9 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Notifications.Outbox;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Consumes the event log from the last saved position and queues notifications in the outbox.</summary>
 internal sealed partial class NotificationEventConsumer(

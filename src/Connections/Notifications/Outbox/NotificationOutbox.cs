@@ -1,11 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
+using Jarvis.Safety;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Notifications.Outbox;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>The state of a delivery. Only <c>Sent</c> is confirmed by the receiving service.</summary>
 [JsonConverter(typeof(CamelCaseEnumConverter<DeliveryState>))]
@@ -51,7 +51,7 @@ public sealed record DeliveryView(
 
     /// <summary>Hides a message that the reader may not see.</summary>
     internal DeliveryView LimitTo(EventAudience reader) =>
-        Notification?.IsVisibleTo(reader.User, reader.IsAdmin ? Safety.Role.Admin : Safety.Role.Operator) is true
+        Notification?.IsVisibleTo(reader.User, reader.IsAdmin ? Role.Admin : Role.Operator) is true
             ? this
             : this with
             {

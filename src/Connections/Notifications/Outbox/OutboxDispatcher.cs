@@ -1,10 +1,8 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Notifications.Outbox;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Sends due messages from the outbox: sequentially on each channel, and channels in parallel.</summary>
 internal sealed partial class OutboxDispatcher(

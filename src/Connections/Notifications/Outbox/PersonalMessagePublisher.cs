@@ -1,7 +1,4 @@
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Routing;
-
-namespace Jarvis.Server.Notifications.Outbox;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Sends a message that is meant for one user. It bypasses the event log, which other users can read.</summary>
 internal sealed class PersonalMessagePublisher(

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Notifications.Outbox;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Combines the notifications of a problem's alerts into the one message of its thread.</summary>
 internal static class ThreadParts

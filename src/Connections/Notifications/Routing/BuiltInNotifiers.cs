@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Notifications.Routing;
+namespace Jarvis.Connections.Notifications;
 
 internal sealed class DigestNotifier() : EventNotifier("digest")
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Notifications.Routing;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Creates the notifications of one family of events. Subclasses are found by type, and have no state.</summary>
 /// <param name="family">The part of the event types before the first dot.</param>

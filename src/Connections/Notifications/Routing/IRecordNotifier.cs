@@ -1,6 +1,6 @@
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Notifications.Routing;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Creates the notifications that need stored records besides their event. Every role can see them.</summary>
 internal interface IRecordNotifier

@@ -1,8 +1,8 @@
 using System.Collections.Frozen;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Notifications.Routing;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Creates notifications from events, with the <see cref="EventNotifier"/> of each event's feature.</summary>
 internal static class NotificationFactory

@@ -1,8 +1,8 @@
-using Jarvis.Server.Demo;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Notifications.Routing;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>
 /// An ordered failover list of channels, of which one must accept the message, and the end of any quiet hours.

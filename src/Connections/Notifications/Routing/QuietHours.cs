@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Notifications.Routing;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>A daily period in local time, which may span midnight.</summary>
 internal static class QuietHours

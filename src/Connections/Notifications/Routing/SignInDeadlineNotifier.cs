@@ -1,8 +1,8 @@
-using Jarvis.Server.Auth.Credentials;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Notifications.Routing;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>Notifies the administrators and the user that a single sign-on account must sign in again.</summary>
 internal sealed class SignInDeadlineNotifier() : EventNotifier(SignInDeadlineWorker.EventFamily)

@@ -1,8 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Events;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Demo;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Notifications.Routing;
+namespace Jarvis.Connections.Notifications;
 
 /// <summary>A feature outside the clusters that can be simulated on its own, such as the cameras.</summary>
 internal interface ISimulatedSource

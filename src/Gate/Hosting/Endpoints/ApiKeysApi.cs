@@ -1,19 +1,13 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.ApiKeys;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.References;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
-using ApiKey = Jarvis.Server.Auth.ApiKeys.ApiKey;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
-namespace Jarvis.Server.Gate.Endpoints;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// The <c>/api/keys</c> endpoints. API keys can call tools over REST and MCP, but cannot approve requests or change

@@ -1,10 +1,10 @@
 using System.Text.Json;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Gate.Endpoints;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>A page of actions, newest first. Pass <c>next</c> as <c>before</c> to get the next page.</summary>
 public sealed record AuditActionPage(IReadOnlyList<AuditAction> Items, long? Next);

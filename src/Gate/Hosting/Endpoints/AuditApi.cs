@@ -1,9 +1,9 @@
 using System.Text.Json;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Gate.Endpoints;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>The <c>/api/audit</c> endpoints: query, export and verify the audit log.</summary>
 internal static class AuditApi

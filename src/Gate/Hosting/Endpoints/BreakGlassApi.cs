@@ -1,11 +1,9 @@
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Gate.Endpoints;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// The <c>/api/break-glass</c> endpoints. For ten minutes, an administrator's own RED and ORANGE calls need no

@@ -1,6 +1,6 @@
-using Jarvis.Server.Auth.Accounts;
+using Jarvis.Platform.Auth;
 
-namespace Jarvis.Server.Gate.Endpoints;
+namespace Jarvis.Gate.Hosting;
 
 internal static class ConfigurationWarningsApi
 {

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Gate.Endpoints;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// A tool call request. The arguments remain raw bytes, so that the kernel validates exactly what the client sent.

@@ -1,15 +1,14 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
-namespace Jarvis.Server.Gate.Endpoints;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>A tool as shown to callers: its schema, its tier and whether arguments can escalate the tier.</summary>
 public sealed record ToolView(

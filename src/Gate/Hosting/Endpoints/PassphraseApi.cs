@@ -1,10 +1,9 @@
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Gate.Endpoints;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// The <c>/api/keyword</c> endpoints for the approval passphrase, which users enter to approve ORANGE calls.

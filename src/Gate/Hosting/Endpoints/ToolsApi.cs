@@ -1,19 +1,14 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.ApiKeys;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Gate.Endpoints;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>The <c>/api/tools</c> endpoints, which run tools through the safety gate.</summary>
 internal static class ToolsApi

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Gate.OAuth;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>A registered OAuth client. It has no access until a user consents.</summary>
 internal sealed class OAuthClientEntity

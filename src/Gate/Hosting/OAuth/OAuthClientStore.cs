@@ -1,8 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Gate.OAuth;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// Stores OAuth clients and enforces their limits. Every method throws <see cref="DbException"/> while the database is

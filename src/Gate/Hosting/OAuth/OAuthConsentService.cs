@@ -1,12 +1,11 @@
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.WebUtilities;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
-namespace Jarvis.Server.Gate.OAuth;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// Validates authorization requests and records a user's consent. An invalid request is reported to the user and never

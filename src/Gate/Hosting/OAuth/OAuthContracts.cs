@@ -1,7 +1,7 @@
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
-namespace Jarvis.Server.Gate.OAuth;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>A valid authorization request, as shown on the consent page.</summary>
 /// <param name="ClientName">The name of the app.</param>

@@ -1,8 +1,8 @@
-using Jarvis.Server.Auth.Credentials;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Gate.OAuth;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>The OAuth grants of an account, also those whose code has not been redeemed.</summary>
 internal sealed class OAuthCredentialStore() : CredentialStore(CredentialKinds.ConnectedApps, "connected app")

@@ -1,9 +1,9 @@
 using System.Data.Common;
 using System.Linq.Expressions;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Gate.OAuth;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// Stores OAuth grants. Expired grants are never returned. Every method throws <see cref="DbException"/> while the

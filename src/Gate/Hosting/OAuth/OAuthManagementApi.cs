@@ -1,14 +1,10 @@
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Gate.Endpoints;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.References;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using SafetyKernel = Jarvis.Safety.SafetyKernel;
 
-namespace Jarvis.Server.Gate.OAuth;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>The endpoints with which signed-in users consent to apps and manage grants and clients.</summary>
 internal static class OAuthManagementApi

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Primitives;
 
-namespace Jarvis.Server.Gate.OAuth;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>The parameters of an OAuth request. An empty parameter counts as absent (RFC 6749, section 3.1).</summary>
 internal sealed class OAuthParameters(IEnumerable<KeyValuePair<string, StringValues>> parameters, string issuer)

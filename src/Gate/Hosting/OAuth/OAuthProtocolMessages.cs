@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Gate.OAuth;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>An OAuth error response (RFC 6749, section 5.2).</summary>
 internal sealed record OAuthError(

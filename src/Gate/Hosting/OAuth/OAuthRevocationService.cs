@@ -1,8 +1,8 @@
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Events;
 
-namespace Jarvis.Server.Gate.OAuth;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Revokes OAuth grants and withdraws their approval requests.</summary>
 internal sealed class OAuthRevocationService(

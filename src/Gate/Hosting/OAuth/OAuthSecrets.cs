@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Gate.OAuth;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Creates and verifies codes, tokens and client secrets: 256 random bits each, stored as a hash.</summary>
 internal static partial class OAuthSecrets

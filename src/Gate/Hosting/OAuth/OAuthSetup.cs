@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Gate.OAuth;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Registers the OAuth 2.1 authorization server for MCP clients. Nothing runs until the first request.</summary>
 internal static class OAuthSetup

@@ -1,9 +1,8 @@
 using System.Data.Common;
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.ApiKeys;
 
-namespace Jarvis.Server.Gate.OAuth;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Issues, rotates and validates the tokens of OAuth grants.</summary>
 internal sealed class OAuthTokenService(

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Gate.OAuth;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Validates and matches redirect URIs as text, without normalization.</summary>
 internal static partial class RedirectUriRules

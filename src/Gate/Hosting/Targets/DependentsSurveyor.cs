@@ -1,10 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Gate.Targets;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Names the storages and guests that depend on the guests which a call changes or interrupts.</summary>
 internal sealed class DependentsSurveyor(DependencyMapReader maps, ProtectionReader protection)

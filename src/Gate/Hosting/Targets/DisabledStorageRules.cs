@@ -1,7 +1,7 @@
+using Jarvis.Operations.Settings;
 using Jarvis.Safety;
-using Jarvis.Server.Operations.Settings;
 
-namespace Jarvis.Server.Gate.Targets;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Keeps the protection of a storage that is disabled. The cluster state lacks it, so it is no target of the call.</summary>
 internal sealed class DisabledStorageRules(ProtectionReader protection) : ISettingRules

@@ -1,13 +1,10 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Gate.Targets;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// Predicts whether a call would lose quorum, stop the last running replica or delete a guest's newest backup.

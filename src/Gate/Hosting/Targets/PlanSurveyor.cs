@@ -1,10 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Pickers;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Pickers;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Gate.Targets;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Adds dependents, running work and guests that are managed by code to every plan, and checks the privileges of the API token.</summary>
 internal sealed class PlanSurveyor(

@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
 
-namespace Jarvis.Server.Gate.Targets;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Describes protected targets, each in a sentence that names it.</summary>
 /// <param name="getKernel">Resolved on use, because the kernel is built from the tools that use this class.</param>

@@ -1,10 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Gate.Targets;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Names the actions and Proxmox tasks that are running on the targets of a call.</summary>
 internal sealed class RunningWorkSurveyor(RunningWorkReader reader)

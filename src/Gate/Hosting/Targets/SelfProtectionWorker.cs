@@ -1,12 +1,10 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Platform.Workers;
 
-namespace Jarvis.Server.Gate.Targets;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// Protects the node or guest on which this server runs, because stopping it would also stop monitoring.

@@ -1,13 +1,11 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Home;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Home;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Gate.Targets;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>Resolves target names against the live cluster state and returns the targets' current state.</summary>
 internal sealed class TargetStateProvider(

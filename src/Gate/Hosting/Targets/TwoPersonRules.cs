@@ -1,7 +1,7 @@
 using System.Globalization;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Gate.Targets;
+namespace Jarvis.Gate.Hosting;
 
 /// <summary>
 /// Predicts whether the two-person rule applies to a previewed call, without a call to Proxmox. The gate reports that only

@@ -1,11 +1,8 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Apps.Alerts;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Raises and clears the alerts of apps. It uses the inventory and makes no calls.</summary>
 internal sealed class AppAlertWorker(

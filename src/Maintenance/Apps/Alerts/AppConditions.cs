@@ -1,10 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Apps.Alerts;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Derives the alert conditions of a guest from its apps. One alert of each kind lists all affected apps.</summary>
 [AlertKind(

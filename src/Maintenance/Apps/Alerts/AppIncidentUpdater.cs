@@ -1,8 +1,6 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Apps.Alerts;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>
 /// Keeps an incident in step with the apps of its alert. An incident's messages replace those of its alert, so one

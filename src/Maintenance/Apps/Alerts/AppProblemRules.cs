@@ -1,8 +1,7 @@
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Apps.Alerts;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>The one place that decides which state of an app is a problem.</summary>
 internal static class AppProblemRules

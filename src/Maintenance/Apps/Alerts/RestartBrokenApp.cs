@@ -1,12 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Operations;
 
-namespace Jarvis.Server.Apps.Alerts;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>The shared logic for restarting failed and unhealthy apps.</summary>
 internal abstract class RestartBrokenApp(

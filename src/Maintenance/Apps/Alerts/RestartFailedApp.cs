@@ -1,8 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Apps.Alerts;
+namespace Jarvis.Maintenance.Apps;
 
 internal sealed class RestartFailedApp(
     AppReader reader,

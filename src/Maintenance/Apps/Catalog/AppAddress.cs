@@ -1,9 +1,8 @@
 using System.Collections.Frozen;
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Server.Apps.Discovery;
 
-namespace Jarvis.Server.Apps.Catalog;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Where an app can be reached from outside its guest. Labels never contribute to it.</summary>
 /// <param name="Host">An IP address.</param>

@@ -1,8 +1,7 @@
 using System.Collections.Frozen;
 using System.Globalization;
-using Jarvis.Server.Apps.Discovery;
 
-namespace Jarvis.Server.Apps.Catalog;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>A row of <c>known-apps.tsv</c>.</summary>
 /// <param name="Title">The product name.</param>

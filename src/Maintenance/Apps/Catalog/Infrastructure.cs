@@ -1,6 +1,6 @@
 using System.IO.Enumeration;
 
-namespace Jarvis.Server.Apps.Catalog;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>The parts of an operating system or container engine that are not apps, from <c>infrastructure.txt</c>.</summary>
 internal static class Infrastructure

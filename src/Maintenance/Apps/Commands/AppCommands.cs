@@ -1,9 +1,8 @@
 using System.Globalization;
+using Jarvis.Connections.Hosts;
 using Jarvis.Safety;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Hosts.Tools;
 
-namespace Jarvis.Server.Apps.Commands;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Builds the commands for a discovered app. Its name is validated, and is one argument after <c>--</c>.</summary>
 internal static class AppCommands

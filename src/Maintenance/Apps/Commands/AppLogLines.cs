@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Apps.Commands;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Finds the line of an app's log that says why it failed. For a service, the last lines are systemd's own.</summary>
 internal static partial class AppLogLines

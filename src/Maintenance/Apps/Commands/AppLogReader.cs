@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Tools;
 
-namespace Jarvis.Server.Apps.Commands;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Reads the log of a discovered app. The lines are untrusted text, with recognized secrets redacted.</summary>
 internal sealed class AppLogReader(GuestShellService shell)

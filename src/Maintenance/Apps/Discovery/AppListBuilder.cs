@@ -1,7 +1,6 @@
 using System.Net;
-using Jarvis.Server.Apps.Catalog;
 
-namespace Jarvis.Server.Apps.Discovery;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Derives a guest's apps from a report and from the apps that were seen before.</summary>
 internal sealed class AppListBuilder(GuestReport report, IReadOnlyList<GuestApp> previous, DateTimeOffset now)

@@ -1,14 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 using Jarvis.Proxmox;
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
-namespace Jarvis.Server.Apps.Discovery;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>A container's part of a batch. <c>Start</c> orders it among other reads of that container.</summary>
 internal sealed record BatchedInspection((long Sequence, DateTimeOffset At) Start, GuestInspection Inspection);

@@ -4,7 +4,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Apps.Discovery;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Parses the JSON records of one container engine.</summary>
 internal sealed partial class ContainerParser(

@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Apps.Discovery;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Keeps the discovery of one cluster within its part of the call budget. Only VMs cost calls.</summary>
 internal sealed class DiscoveryPacer

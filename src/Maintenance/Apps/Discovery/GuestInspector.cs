@@ -1,12 +1,10 @@
 using System.Text;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Hosts.Tools;
 
-namespace Jarvis.Server.Apps.Discovery;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>A report, or the reason why there is none, with the remedy. The reason holds no text from the guest.</summary>
 internal sealed record GuestInspection(GuestReport? Report, string? Error)

@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Net;
-using Jarvis.Server.Apps.Catalog;
 
-namespace Jarvis.Server.Apps.Discovery;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Whether a section of a <see cref="GuestReport"/> could be read.</summary>
 internal enum SectionStatus

@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Net;
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
 
-namespace Jarvis.Server.Apps.Discovery;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Parses the output of <c>discover-apps.sh</c>, which the guest controls.</summary>
 internal static partial class GuestReportParser

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Apps.Discovery;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>The parts of <c>ghcr.io/owner/name:tag@sha256:…</c>. <c>Repository</c> includes the registry, if one is named.</summary>
 internal readonly record struct ImageReference(string Repository, string? Tag, string? Digest)

@@ -1,8 +1,7 @@
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Guests;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Apps.Discovery;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Reads the folders of Compose projects from the labels of a guest's containers.</summary>
 internal sealed class ProjectFolderSource(AppInventory inventory, GuestInspector inspector) : IProjectFolderSource

@@ -1,8 +1,7 @@
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Apps.Images;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Passes the images of the discovered containers to the <see cref="ImageChecker"/>.</summary>
 internal sealed class ImageCheckWorker(

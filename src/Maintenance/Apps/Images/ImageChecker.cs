@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Apps.Images;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Remembers the digest of each tag for all guests, and decides when a registry is asked again.</summary>
 internal sealed class ImageChecker(RegistryClient client, TimeProvider time)

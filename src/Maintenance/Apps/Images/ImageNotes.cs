@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Apps.Images;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>The explanations of an update status. They hold no text from a guest or a registry.</summary>
 internal static class ImageNotes

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Apps.Images;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>A repository in its canonical form, so that <c>redis</c> equals <c>docker.io/library/redis</c>.</summary>
 /// <param name="Registry">The host of the registry's API, with its port if one is named.</param>

@@ -1,8 +1,7 @@
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Demo;
 
-namespace Jarvis.Server.Apps.Images;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Compares a container's image with the digest of its tag. The demo's registry answers in this process.</summary>
 internal sealed class ImageUpdateSource(

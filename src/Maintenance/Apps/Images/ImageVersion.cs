@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Apps.Images;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>What a registry's tags say about a fixed version.</summary>
 /// <param name="Newer">The highest tag of the same shape, if it is higher than the image's.</param>

@@ -1,8 +1,7 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
-using Jarvis.Server.Apps.Discovery;
 
-namespace Jarvis.Server.Apps.Images;
+namespace Jarvis.Maintenance.Apps;
 
 internal sealed record ImageTag(ImageRepository Repository, string Name);
 

@@ -2,12 +2,12 @@ using System.Buffers;
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.WebAccess;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.WebAccess;
 using Microsoft.AspNetCore.WebUtilities;
 
-namespace Jarvis.Server.Apps.Images;
+namespace Jarvis.Maintenance.Apps;
 
 internal enum RegistryStatus
 {

@@ -1,7 +1,7 @@
-using Jarvis.Server.Hosts.Guests;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Apps.Inside;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>A mounted file system. <c>folder</c> is the part of the source that a bind mount shows.</summary>
 public sealed record GuestMount(string Path, string Source, string? Folder, string Type, bool ReadOnly, string Options);

@@ -1,14 +1,12 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Guests;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Apps.Inside;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Reads the mounts, the network and the containers of a Linux guest with fixed scripts.</summary>
 internal sealed partial class GuestFactsReader(GuestScriptRunner scripts, GuestInspector inspector)

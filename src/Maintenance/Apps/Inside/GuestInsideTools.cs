@@ -1,15 +1,13 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Net;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Hosts.Guests;
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Apps.Inside;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Tools that read inside a Linux guest with fixed scripts, and therefore need no approval.</summary>
 internal sealed class GuestInsideTools(

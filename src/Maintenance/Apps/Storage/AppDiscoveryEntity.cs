@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Apps.Storage;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>The discovery settings of a cluster.</summary>
 internal sealed class AppDiscoveryEntity

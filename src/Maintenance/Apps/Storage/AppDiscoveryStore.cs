@@ -1,13 +1,12 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Search;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Apps.Storage;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Stores the discovery settings of each cluster. Discovery is off by default, except in the demo.</summary>
 internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, SimulatedHosts simulated)

@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Apps.Storage;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Holds the last result of each guest. It ignores scopes and staleness; <see cref="AppReader"/> applies both.</summary>
 internal sealed class AppInventory(GuestAppsStore store, EventLog events) : IClusterData, IGuestData, IDisposable

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Jarvis.Server.Apps.Storage;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>The format of the stored settings and apps.</summary>
 internal static class AppJson

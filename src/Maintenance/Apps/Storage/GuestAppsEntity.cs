@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Apps.Storage;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>The apps that were last seen in a guest.</summary>
 internal sealed class GuestAppsEntity

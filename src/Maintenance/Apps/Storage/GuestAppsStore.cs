@@ -1,8 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Apps.Storage;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Stores the apps of each guest, so that the list and its failed services survive a restart.</summary>
 internal sealed class GuestAppsStore(AppDb db)

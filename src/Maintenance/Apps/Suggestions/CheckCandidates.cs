@@ -1,9 +1,8 @@
 using System.Globalization;
 using System.Net;
-using Jarvis.Server.Apps.Catalog;
-using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Apps.Suggestions;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Derives the checks that could suit an app, without any network traffic.</summary>
 internal static class CheckCandidates

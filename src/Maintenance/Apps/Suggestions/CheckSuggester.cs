@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Apps.Suggestions;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Suggests a check for each running app that has none. Only a check that has passed a trial run is suggested.</summary>
 internal sealed class CheckSuggester(

@@ -1,7 +1,6 @@
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Apps.Suggestions;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>Runs a check once before it is suggested.</summary>
 internal interface ICheckTrial

@@ -1,6 +1,6 @@
-using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Apps.Suggestions;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>A check for a discovered app. To accept it, send its cluster, VMID and settings to <c>POST /api/service-checks</c>.</summary>
 public sealed record SuggestedCheck(

@@ -1,9 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Apps.Suggestions;
+namespace Jarvis.Maintenance.Apps;
 
 /// <summary>
 /// The <c>/api/service-checks/suggestions</c> endpoint. It contacts addresses that guests report, so it needs

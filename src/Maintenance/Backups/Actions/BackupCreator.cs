@@ -1,9 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Backups.Actions;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The backup task, and the volume ID of the new backup if it was found.</summary>
 public sealed record NewBackupReport(

@@ -1,13 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Pruning;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Snapshots;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
-namespace Jarvis.Server.Backups.Actions;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A storage's retention and the unprotected backups of one guest that count against it.</summary>
 internal sealed record RetentionUsage(string Storage, BackupRetention Retention, IReadOnlyList<StorageVolume> Backups)

@@ -1,18 +1,12 @@
 using System.ComponentModel;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Deletion;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Backups.Jobs;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Backups.Actions;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A backup after its protection was changed.</summary>
 public sealed record BackupProtectionReport(string Cluster, string Volume, bool Protected, UndoCall Undo);

@@ -1,20 +1,14 @@
 using System.ComponentModel;
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Networks;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Backups.Pruning;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Addresses;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
-namespace Jarvis.Server.Backups.Actions;
+namespace Jarvis.Maintenance.Backups;
 
 public enum BackupMode
 {
@@ -283,7 +277,7 @@ internal sealed class BackupTools(
         }
 
         GuestCopies.AddRestoreSettings(copy.Edits, config, isVm: !isContainer, settings);
-        var type = isContainer ? Jarvis.Proxmox.ApiGuestType.Lxc : Jarvis.Proxmox.ApiGuestType.Qemu;
+        var type = isContainer ? ApiGuestType.Lxc : ApiGuestType.Qemu;
         var guest = new NewGuest(liveCluster, client, node.Value, type, vmid) { Start = start };
         return new(plan, (run, cancellationToken) =>
             RestoreAsync(guest, volume, settings, copy.Edits, run, cancellationToken)

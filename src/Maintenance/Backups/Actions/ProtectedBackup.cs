@@ -1,11 +1,9 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Backups.Actions;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Creates the backup before a deletion or an update. A protected backup does not count against the storage's retention,

@@ -1,11 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Placement;
 
-namespace Jarvis.Server.Backups.Actions;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A restore of a backup as a new guest. Without a storage, each disk returns to its own.</summary>
 internal sealed record PlannedRestore(string Volume, bool IsContainer, string Node, int Vmid, string? Storage);

@@ -1,11 +1,8 @@
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.Alerts;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Gives the overdue, damaged or undecryptable backups of several guests on one storage a common parent.</summary>
 internal sealed class BackupAlertGroups(ClusterView view)

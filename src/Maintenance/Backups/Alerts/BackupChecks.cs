@@ -1,11 +1,9 @@
 using System.Globalization;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
-using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using static Jarvis.Monitoring.Problems.AuditCheck;
 
-namespace Jarvis.Server.Backups.Alerts;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Checks of backup jobs and of what they leave out.</summary>
 internal sealed class BackupChecks : IAuditCheckSet

@@ -1,8 +1,7 @@
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Backups.Alerts;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Reads the backup tasks and lists the backups of one cluster in the background, so that neither delays an alert.

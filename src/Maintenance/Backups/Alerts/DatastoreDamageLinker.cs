@@ -1,11 +1,6 @@
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Backups.Pbs;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Backups.Alerts;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// A connected backup server reports the same damaged snapshots as the cluster. The datastore's alert becomes the cause

@@ -1,9 +1,8 @@
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.Alerts;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Recommends protecting the last backup of a guest whose ID another one has now. The recommendation is the cluster's, because

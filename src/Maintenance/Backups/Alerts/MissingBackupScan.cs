@@ -1,11 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Backups.Drills;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Backups.Alerts;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Reports the guests that the evaluator finds without a backup, with only one old one, or with none on a job's storage.</summary>
 internal sealed class MissingBackupScan(

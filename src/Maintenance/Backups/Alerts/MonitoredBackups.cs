@@ -1,9 +1,7 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Backups.Alerts;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The backups and verdicts of each cluster, as the monitor last evaluated them.</summary>
 internal sealed class MonitoredBackups

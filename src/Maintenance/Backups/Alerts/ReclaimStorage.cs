@@ -1,19 +1,14 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Backups.Alerts;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Proposes deleting a backup that newer ones have superseded, and lists other uses of space.</summary>
 internal sealed class ReclaimStorage(ManagedSnapshotStore restorePoints, LiveClusters clusters) : Runbook

@@ -1,20 +1,14 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Backups.Alerts;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Retries a failed backup.</summary>
 internal sealed partial class RetryFailedBackup : Runbook

@@ -1,6 +1,4 @@
-using Jarvis.Server.Backups.Inventory;
-
-namespace Jarvis.Server.Backups.Coverage;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A guest's backups of the last 30 days, in the time zone of its cluster.</summary>
 /// <param name="LastDay">Today.</param>

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.Coverage;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The backup state of every guest, worst first, and the sources that could not be read.</summary>
 public sealed record BackupCoverage(

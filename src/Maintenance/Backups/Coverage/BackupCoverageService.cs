@@ -1,8 +1,6 @@
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Backups.Coverage;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Runs the <see cref="BackupEvaluator"/> for a user's request, within the user's scope.</summary>
 internal sealed class BackupCoverageService(CoverageSourceReader sourceReader, BackupEvaluatorFactory evaluators)

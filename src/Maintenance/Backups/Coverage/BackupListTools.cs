@@ -1,14 +1,10 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Backups.Coverage;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The read-only tools that list backups.</summary>
 internal sealed class BackupListTools(
@@ -317,7 +313,7 @@ internal sealed class BackupListTools(
         unreadable.Count > 0 && unreadable.Count == cluster.Current.View.Storages.Count(s => s.Name == storage?.Value)
             ? BackupLister
                 .NoReadableStorageError(
-                    unreadable.Select(u => new Clusters.Queries.UnreadableStorage(u.Storage!, u.Reason))
+                    unreadable.Select(u => new UnreadableStorage(u.Storage!, u.Reason))
                 )
                 .Detail
             : null;

@@ -1,7 +1,6 @@
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Pbs;
 
-namespace Jarvis.Server.Backups.Coverage;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The namespace on a Proxmox Backup Server that a Proxmox VE storage points at.</summary>
 internal sealed record BackupLocation(string Server, int Port, string? Fingerprint, string Datastore, string Namespace)

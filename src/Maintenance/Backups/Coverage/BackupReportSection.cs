@@ -1,10 +1,9 @@
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.HealthChecks.Reports;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Reports;
+using Jarvis.Platform.Core;
 using static System.FormattableString;
 
-namespace Jarvis.Server.Backups.Coverage;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Adds the week's backup tasks and the evaluator's verdicts to the weekly report.</summary>
 internal sealed class BackupReportSection(BackupCoverageService coverage, BackupTaskHistory history)

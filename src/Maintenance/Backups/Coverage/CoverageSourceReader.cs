@@ -1,10 +1,7 @@
-using Jarvis.Server.Backups.Drills;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Backups.Pbs;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Backups.Coverage;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Everything that is known about one cluster's backups. It is not filtered by the caller's scope.</summary>
 internal sealed record CoverageSources(BackupStatus Status)

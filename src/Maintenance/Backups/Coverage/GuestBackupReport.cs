@@ -1,9 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Backups.Coverage;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>One guest's backups.</summary>
 /// <param name="Verdict">Whether the guest can be restored. Null for a template.</param>

@@ -1,12 +1,9 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Backups.Pbs;
-using Jarvis.Server.Clusters.State;
-using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
-namespace Jarvis.Server.Backups.Coverage;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Combines the backups that Proxmox VE lists with those that connected backup servers list. Either token may see

@@ -1,8 +1,6 @@
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Backups.Coverage;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A backup group on a storage that another cluster's guest writes to as well.</summary>
 internal readonly record struct SharedBackupGroup(string Storage, GuestType Type, int Vmid);

@@ -1,14 +1,12 @@
 using System.Security.Cryptography;
 using System.Text;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Platform.Formatting;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
-namespace Jarvis.Server.Backups.Deletion;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A guest that Proxmox has just reported as stopped, unlocked and unprotected.</summary>
 /// <param name="Config">The configuration.</param>
@@ -135,7 +133,7 @@ internal sealed record DeletableGuest(GuestConfig Config, IReadOnlyList<string> 
 
     private static string? FindObstacle(
         GuestConfig config,
-        Jarvis.Proxmox.Wire.LiveGuestStatus status,
+        LiveGuestStatus status,
         HaResource? ha,
         IReadOnlyList<ClusterTask> tasks
     )

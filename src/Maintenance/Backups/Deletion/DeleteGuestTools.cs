@@ -1,10 +1,10 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Backups.Deletion;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The tool that deletes a guest.</summary>
 internal sealed class DeleteGuestTools(TargetResolver resolver, DeletionPlanner planner, DeletionRunner runner)

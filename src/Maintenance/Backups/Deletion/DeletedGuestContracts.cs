@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.Deletion;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// A guest that a user deleted. <c>Volume</c> is its final backup, if one was taken. <c>RestoredVmid</c> is set once it

@@ -1,10 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Backups.Deletion;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A deleted guest. It is stored before the deletion is requested, so that a restart cannot lose it.</summary>
 internal sealed class DeletedGuestEntity : IClusterOwned

@@ -1,8 +1,7 @@
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
 
-namespace Jarvis.Server.Backups.Deletion;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Lists the deleted guests, and checks that their final backups still exist.</summary>
 internal sealed class DeletedGuestLister(DeletedGuestStore store, BackupStatusReader backups)

@@ -1,9 +1,9 @@
 using System.Data.Common;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Backups.Deletion;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Stores deleted guests. Every method throws <see cref="DbException"/> while the database is unavailable.</summary>
 internal sealed class DeletedGuestStore(AppDb db, LiveClusters liveClusters, TimeProvider time)

@@ -1,20 +1,14 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Networks;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Actions;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Addresses;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
-namespace Jarvis.Server.Backups.Deletion;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Tools that list deleted guests, restore them, and delete their final backups.</summary>
 internal sealed class DeletedGuestTools(
@@ -160,7 +154,7 @@ internal sealed class DeletedGuestTools(
     {
         var (guest, vmid) = (restore.Guest, restore.Vmid);
         var client = resolver.GetClient(restore.Cluster);
-        var type = guest.Type is GuestType.Container ? Jarvis.Proxmox.ApiGuestType.Lxc : Jarvis.Proxmox.ApiGuestType.Qemu;
+        var type = guest.Type is GuestType.Container ? ApiGuestType.Lxc : ApiGuestType.Qemu;
         guest.RestoredVmid = vmid;
         await store.SaveAsync(guest);
         var restored = new NewGuest(restore.Cluster, client, restore.Node, type, vmid);

@@ -1,10 +1,8 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Backups.Deletion;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Finds out how an interrupted deletion ended, and completes or drops its record. It never deletes the guest: a

@@ -1,9 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.State;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
-namespace Jarvis.Server.Backups.Deletion;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Completes the record of a guest that is gone.</summary>
 internal sealed class DeletionRecorder(

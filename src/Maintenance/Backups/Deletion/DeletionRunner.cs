@@ -1,14 +1,10 @@
 using System.Data.Common;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Actions;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.Rules;
 
-namespace Jarvis.Server.Backups.Deletion;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Takes the final backup and deletes the guest. Proxmox cannot make a deletion conditional, so the guest is compared

@@ -1,8 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
 
-namespace Jarvis.Server.Backups.Deletion;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// The attached disks that a deletion destroys, but that backups leave out. Proxmox has no option for a single backup,

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.Deletion;
+namespace Jarvis.Maintenance.Backups;
 
 internal static class GuestDeletionSetup
 {

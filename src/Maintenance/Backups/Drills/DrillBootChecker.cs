@@ -1,10 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>How to tell that a guest came up. <c>Command</c> is the optional check command's argument list.</summary>
 internal sealed record BootCheck(IReadOnlyList<string>? Command, TimeSpan Timeout);
@@ -148,7 +148,7 @@ internal sealed class DrillBootChecker(GuestCommandRunner commands, TimeProvider
 
         var name = original.Guest.DisplayName;
         return CannotCheck(
-            original.Guest.Status is Clusters.State.GuestStatus.Running
+            original.Guest.Status is GuestStatus.Running
                 ? $"{silence} The agent of {name} does not respond either. Install and start it to verify future backups."
                 : $"{silence} {name} is not running, so it is unknown whether an agent is installed."
         );

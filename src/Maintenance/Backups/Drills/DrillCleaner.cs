@@ -1,11 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Removes a drill's temporary guest. Each step reads the state from Proxmox again and proves ownership again,
@@ -82,7 +80,7 @@ internal sealed class DrillCleaner(
             return "The guest exists, but Proxmox does not list it for the API token.";
         }
 
-        var type = drill.Type is Jarvis.Server.Clusters.State.GuestType.Vm ? ApiGuestType.Qemu : ApiGuestType.Lxc;
+        var type = drill.Type is GuestType.Vm ? ApiGuestType.Qemu : ApiGuestType.Lxc;
         if (row.Type != (type is ApiGuestType.Qemu ? "qemu" : "lxc"))
         {
             Skip(drill, cluster, "it is another type of guest");

@@ -1,11 +1,11 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The rules that keep a drill's temporary guest away from the network, the host and the original guest.</summary>
 internal static class DrillIsolation

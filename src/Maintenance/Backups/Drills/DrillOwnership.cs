@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Rules;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Decides whether a guest is the one that a drill created. A matching VMID alone proves nothing.</summary>
 internal static class DrillOwnership

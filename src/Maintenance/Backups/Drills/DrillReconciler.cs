@@ -1,8 +1,8 @@
 using System.Data.Common;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.LongRuns;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Reports the result of an interrupted drill to the gate once its cleanup has ended, so that the audit log records

@@ -1,9 +1,9 @@
 using System.Data.Common;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Records the progress and the result of drills, in the database and as events.</summary>
 internal sealed partial class DrillRecorder(

@@ -1,10 +1,9 @@
 using System.Security.Cryptography;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.LongRuns;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Runs a restore drill: restores, isolates, boots, checks and removes a temporary guest.</summary>
 /// <remarks>

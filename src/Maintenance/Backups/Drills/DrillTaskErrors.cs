@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Judges a failed restore or start. Most errors are the node's, so a backup counts as damaged only with proof.</summary>
 internal static partial class DrillTaskErrors

@@ -1,9 +1,8 @@
 using System.Security.Cryptography;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
+using Jarvis.Connections.Clusters;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Chooses a free VMID for the temporary guest of a restore drill.</summary>
 internal sealed class DrillVmidPicker(IOptions<RestoreDrillsOptions> options)

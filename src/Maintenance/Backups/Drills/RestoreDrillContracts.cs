@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 [JsonConverter(typeof(CamelCaseEnumConverter<RestoreDrillResult>))]
 public enum RestoreDrillResult

@@ -1,8 +1,8 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A restore drill. It is stored before the restore is requested, so that a restart can always clean up.</summary>
 internal sealed class RestoreDrillEntity

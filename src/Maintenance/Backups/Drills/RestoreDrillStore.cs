@@ -1,9 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Stores restore tests. Every method throws <see cref="DbException"/> while the database is unavailable.</summary>
 internal sealed class RestoreDrillStore(AppDb db) : IClusterData, IGuestData

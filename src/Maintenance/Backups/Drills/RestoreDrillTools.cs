@@ -1,15 +1,13 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Actions;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The tool that tests whether a backup restores and boots.</summary>
 internal sealed class RestoreDrillTools(

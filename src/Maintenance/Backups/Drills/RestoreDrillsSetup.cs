@@ -1,9 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 internal static class RestoreDrillsSetup
 {

@@ -1,9 +1,7 @@
-using Jarvis.Server.Backups.Alerts;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.Drills;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Reports the backups that a job for all guests took of the temporary guest of a restore test. Proxmox prunes a VMID

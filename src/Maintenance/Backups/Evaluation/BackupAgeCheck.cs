@@ -1,11 +1,9 @@
 using System.Globalization;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.Evaluation;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Decides whether a guest's newest backup is overdue, by the schedules of its backup jobs.</summary>
 internal static class BackupAgeCheck

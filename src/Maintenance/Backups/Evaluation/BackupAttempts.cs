@@ -1,11 +1,7 @@
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Backups.Evaluation;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A finished attempt to back up a guest. <c>Storage</c> is null if the task did not name it.</summary>
 internal sealed record BackupAttempt(int Vmid, BackupResult Result, DateTimeOffset StartedAt, string? Storage)

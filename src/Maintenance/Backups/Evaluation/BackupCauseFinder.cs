@@ -1,9 +1,7 @@
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.Evaluation;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Finds the gaps in the backups of one cluster's guests.</summary>
 internal sealed class BackupCauseFinder(ClusterView view, BackupStatus status)

@@ -1,10 +1,7 @@
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Backups.Evaluation;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Gives the evaluator the monitor's thresholds, alerts and dismissed recommendations.</summary>
 /// <remarks>The health check runs the evaluator and owns the recommendations, so its worker is resolved on first use.</remarks>

@@ -1,8 +1,6 @@
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Backups.Evaluation;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Explains why backups with a guest's VMID do not count for it.</summary>
 internal static class BackupOwnerText

@@ -1,8 +1,7 @@
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Backups.Evaluation;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The evaluator's result for one guest: its coverage, and the facts behind its alerts and recommendations.</summary>
 internal sealed record BackupVerdict(GuestView Guest, GuestBackupCoverage Coverage)

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Backups.Evaluation;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The facts of a failed backup of one or more guests. <c>Storage</c> is null if the task did not name it.</summary>
 internal sealed record FailedBackupFacts(DateTimeOffset StartedAt, string? Upid, string Error, string? Storage)

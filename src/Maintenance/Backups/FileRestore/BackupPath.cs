@@ -1,7 +1,7 @@
 using System.Buffers.Text;
 using System.Text;
 
-namespace Jarvis.Server.Backups.FileRestore;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A path within a backup. Kept as bytes, because file names need not be valid UTF-8.</summary>
 internal sealed class BackupPath

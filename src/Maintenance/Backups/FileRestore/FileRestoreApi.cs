@@ -1,14 +1,12 @@
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Net.Http.Headers;
 
-namespace Jarvis.Server.Backups.FileRestore;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The endpoints for single-file restore. There are no tools for it, so models cannot reach it.</summary>
 internal static partial class FileRestoreApi

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Backups.FileRestore;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A directory in a backup, with directories first.</summary>
 /// <param name="Entries">At most 10,000 entries.</param>

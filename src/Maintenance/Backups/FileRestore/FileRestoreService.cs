@@ -1,16 +1,12 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Http;
-using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
-namespace Jarvis.Server.Backups.FileRestore;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A user's request for a path in a backup.</summary>
 internal sealed record BackupAccess(LiveCluster Cluster, string Volume, BackupPath Path, string User);

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Backups.FileRestore;
+namespace Jarvis.Maintenance.Backups;
 
 internal static class FileRestoreSetup
 {

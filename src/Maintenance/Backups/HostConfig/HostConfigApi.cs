@@ -1,14 +1,11 @@
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Events;
-using Jarvis.Server.Hosts.ConfigFiles;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Secrets;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Backups.HostConfig;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The <c>/api/host-config</c> endpoints. There are no tools for them, so models cannot reach them.</summary>
 internal static class HostConfigApi

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
-using Jarvis.Server.Hosts.ConfigFiles;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.HostConfig;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Compares two sets of configuration files by content, mode and owner. Modification times are ignored.</summary>
 internal static class HostConfigComparer

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.HostConfig;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The configuration backups of a node.</summary>
 /// <param name="Cluster">The cluster key.</param>

@@ -1,9 +1,8 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Backups.HostConfig;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Reports a failed daily backup. A user who starts a backup sees its error in the web UI.</summary>
 internal sealed class HostConfigNotifier() : EventNotifier("host-config")

@@ -1,14 +1,11 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Hosts.ConfigFiles;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Scheduling;
 
-namespace Jarvis.Server.Backups.HostConfig;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Backs up the configuration of nodes, one node at a time, and reports the state of these backups.</summary>
 internal sealed class HostConfigService(

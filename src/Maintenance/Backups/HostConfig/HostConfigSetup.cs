@@ -1,8 +1,7 @@
-using Jarvis.Server.Hosts.ConfigFiles;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.HostConfig;
+namespace Jarvis.Maintenance.Backups;
 
 internal static class HostConfigSetup
 {

@@ -1,9 +1,8 @@
-using Jarvis.Server.Hosts.ConfigFiles;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Backups.HostConfig;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A version with its decrypted archive.</summary>
 internal sealed record StoredHostConfig(HostConfigVersion Version, byte[] Archive, IReadOnlyList<string> ExcludedPaths);

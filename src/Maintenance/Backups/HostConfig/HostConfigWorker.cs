@@ -1,8 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.HostConfig;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Runs the daily configuration backups.</summary>
 internal sealed class HostConfigWorker(

@@ -1,12 +1,9 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A disk that backups leave out. A bind mount or device cannot be included.</summary>
 internal sealed record ExcludedDisk(int Vmid, string Key, bool CanInclude)

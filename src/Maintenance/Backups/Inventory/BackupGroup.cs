@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The backups of one guest on all storages of a cluster, newest first.</summary>
 internal sealed record BackupGroup(int Vmid, GuestType Type, IReadOnlyList<BackupFile> Files)

@@ -1,8 +1,6 @@
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The backups on all storages that could be listed, and the storages that could not.</summary>
 internal sealed class BackupInventory(IReadOnlyList<BackupFile> files, IReadOnlyList<StorageView> unreadableStorages)

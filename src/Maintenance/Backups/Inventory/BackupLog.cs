@@ -1,9 +1,9 @@
 using System.Collections.ObjectModel;
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// The result of a backup task for each guest: an error, or null on success. For an extremely long log, only the first

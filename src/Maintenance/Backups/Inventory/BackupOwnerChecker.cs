@@ -1,13 +1,9 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Finds out whose the backups are that precede what Jarvis has seen of a guest. It compares the configuration in the

@@ -1,7 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A finished backup task. <c>Log</c> is null if it has not been read.</summary>
 internal sealed record BackupRun(TaskView Task, BackupLog? Log)

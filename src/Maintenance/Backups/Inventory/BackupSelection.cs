@@ -1,7 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The guests that a vzdump job selects. A pool overrides a list of IDs, which overrides "all".</summary>
 internal sealed class BackupSelection(string? pool, string? vmids, bool all, string? exclude)

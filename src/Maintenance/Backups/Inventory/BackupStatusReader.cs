@@ -1,14 +1,11 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Http;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 using StorageConfig = Jarvis.Proxmox.Wire.StorageConfig;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A cluster's backups, its backup jobs and the settings that affect them.</summary>
 internal sealed record BackupStatus(

@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>What a storage's settings mean for the jobs that write to it and for the backups on it.</summary>
 internal static class BackupStorageRules

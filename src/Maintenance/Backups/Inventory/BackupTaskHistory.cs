@@ -1,10 +1,8 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Keeps each node's finished backup tasks and their logs. The cluster's task list holds only about 25 tasks per node,

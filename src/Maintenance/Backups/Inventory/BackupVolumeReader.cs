@@ -1,13 +1,8 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A backup volume as currently listed by its storage. <c>Node</c> is a node that can access it.</summary>
 internal sealed record BackupVolume(

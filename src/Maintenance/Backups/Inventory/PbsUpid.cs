@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Reads Proxmox Backup Server task IDs: <c>UPID:NODE:PID:PSTART:TASKID:STARTTIME:TYPE:ID:USER:</c>.</summary>
 internal static class PbsUpid

@@ -1,10 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Scheduling;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A backup job of the datacenter.</summary>
 internal sealed record ScheduledBackup(

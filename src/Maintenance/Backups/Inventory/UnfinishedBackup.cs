@@ -1,6 +1,6 @@
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Recognizes backups that are still being written, or that a crash left behind.</summary>
 internal static class UnfinishedBackup

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Backups.Inventory;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The vzdump command line, which a backup task logs once its storage is active. It omits the job's ID.</summary>
 internal sealed partial record VzdumpCommand(string? Storage, BackupSelection Selection)

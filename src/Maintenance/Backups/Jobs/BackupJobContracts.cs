@@ -1,9 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Backups.Jobs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The backup jobs of the clusters that could be read, and the clusters that could not.</summary>
 public sealed record BackupJobList(

@@ -1,10 +1,9 @@
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Scheduling;
 
-namespace Jarvis.Server.Backups.Jobs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The requested settings of a backup job. Null keeps a setting, and empty text removes it.</summary>
 internal sealed partial record BackupJobEdit(

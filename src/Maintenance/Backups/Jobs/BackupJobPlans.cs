@@ -1,15 +1,11 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Pruning;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Backups.Jobs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Describes changes and runs of backup jobs for their approval.</summary>
 internal static class BackupJobPlans

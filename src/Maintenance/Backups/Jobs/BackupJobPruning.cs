@@ -1,10 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Settings;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Pruning;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Settings;
 
-namespace Jarvis.Server.Backups.Jobs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Finds the jobs and guests whose pruning a change affects, and adds the prediction to its plan.</summary>
 internal static class BackupJobPruning

@@ -1,11 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Settings;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Pruning;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Settings;
 
-namespace Jarvis.Server.Backups.Jobs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Checks what a change of a Proxmox setting does to the backup jobs.</summary>
 internal sealed class BackupJobRules(BackupJobService service) : ISettingRules

@@ -1,14 +1,11 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Backups.Pruning;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Scheduling;
 
-namespace Jarvis.Server.Backups.Jobs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The editable settings of a backup job, by their Proxmox keys. Immutable.</summary>
 internal sealed class BackupJobSettings

@@ -2,21 +2,16 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Diagnostics;
 using System.Security.Cryptography;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Pickers;
+using Jarvis.Operations.Planning;
+using Jarvis.Operations.Settings;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Actions;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Pickers;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Operations.Settings;
-using Jarvis.Server.Platform.References;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Backups.Jobs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The job that was created or changed.</summary>
 public sealed record BackupJobChangeReport(string Cluster, string Job)

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 
-namespace Jarvis.Server.Backups.Jobs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Builds the call that restores a backup job's previous settings.</summary>
 internal static class BackupJobUndo

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The latest state of every connected Proxmox Backup Server. It is not filtered by the caller's scope.</summary>
 internal interface IPbsStateSource

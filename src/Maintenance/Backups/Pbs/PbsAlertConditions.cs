@@ -1,10 +1,9 @@
 using System.Globalization;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Derives the alert conditions of one server. An alert stays active while its subject is unknown.</summary>
 [AlertKind(UnavailableKind, "is partly or fully unavailable")]

@@ -1,13 +1,12 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The <c>/api/pbs</c> endpoints.</summary>
 internal static class PbsApi

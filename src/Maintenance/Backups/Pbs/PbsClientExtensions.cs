@@ -1,7 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Calls whose failure must not hide the rest of the server.</summary>
 internal static class PbsClientExtensions

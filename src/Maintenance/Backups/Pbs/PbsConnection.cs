@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>One server's client and latest state. Refreshes never overlap.</summary>
 internal sealed class PbsConnection : IDisposable

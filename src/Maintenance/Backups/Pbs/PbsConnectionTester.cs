@@ -1,11 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Probes and tests a server before it is saved. It shares the rate limit of cluster connection tests.</summary>
 internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester, OutboundTransport transport)

@@ -1,10 +1,9 @@
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 public sealed record PbsServerList(IReadOnlyList<PbsServerView> Items);
 

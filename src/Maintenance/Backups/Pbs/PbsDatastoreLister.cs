@@ -1,7 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Lists the datastores that a token may see, with their usage and state but without their namespaces.</summary>
 internal sealed class PbsDatastoreLister(PbsClient client, PbsPrivileges privileges)

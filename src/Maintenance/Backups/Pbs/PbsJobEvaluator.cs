@@ -1,10 +1,8 @@
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Scheduling;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Decides the status of one job. A reason is a clause in lower case, such as "datastore usb is not mounted".</summary>
 internal sealed partial class PbsJobEvaluator(PbsJobType type, PbsJobRow row, PbsServerState server)

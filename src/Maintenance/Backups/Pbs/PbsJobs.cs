@@ -1,9 +1,9 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Interprets the job rows of a Proxmox Backup Server.</summary>
 internal static class PbsJobs

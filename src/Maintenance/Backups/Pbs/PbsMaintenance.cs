@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The maintenance mode of a datastore.</summary>
 /// <param name="Mode">read-only, offline, or a mode that the server sets for a task: delete, unmount or s3-refresh.</param>

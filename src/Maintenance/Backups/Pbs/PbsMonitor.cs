@@ -1,8 +1,7 @@
 using System.Threading.Channels;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Refreshes every server periodically, and updates the alerts after each refresh.</summary>
 internal sealed class PbsMonitor(PbsRegistry registry, MonitorSettingsStore settingsStore, AlertWorkerServices services)

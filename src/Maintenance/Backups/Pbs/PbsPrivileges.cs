@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Evaluates a token's privileges. The server omits what a token cannot see, so empty lists prove nothing.</summary>
 internal sealed partial class PbsPrivileges(IReadOnlyDictionary<string, IReadOnlyDictionary<string, bool>> byPath)

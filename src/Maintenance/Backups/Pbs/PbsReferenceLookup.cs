@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.References;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Finds a backup server by its key or name, as its tools do.</summary>
 internal sealed class PbsReferenceLookup(PbsRegistry registry) : IReferenceLookup

@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Connections.Notifications;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Holds the connections, which it loads on first use. Its methods throw <c>DbException</c> while the database is

@@ -1,6 +1,6 @@
 using System.Collections.ObjectModel;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 public enum PbsVerification
 {

@@ -1,8 +1,7 @@
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The settings of a connection. The token is separate, so that printing this record reveals no secret.</summary>
 internal sealed record PbsConnectionSettings(

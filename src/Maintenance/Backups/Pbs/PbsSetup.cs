@@ -1,8 +1,8 @@
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Notifications;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 internal static class PbsSetup
 {

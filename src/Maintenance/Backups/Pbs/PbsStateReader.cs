@@ -1,9 +1,8 @@
 using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Inventory;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Reads a server's state with eight calls, plus one per datastore and one per namespace. The number of guests does

@@ -1,14 +1,11 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Reports the storages whose backup server is asleep, or whose datastore is closed or on S3.</summary>
 internal sealed class PbsStorageStateSource(

@@ -1,12 +1,12 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Tools for Proxmox Backup Server.</summary>
 internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)

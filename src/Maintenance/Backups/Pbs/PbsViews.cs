@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.Pbs;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Maps server states to API responses.</summary>
 internal static class PbsViews

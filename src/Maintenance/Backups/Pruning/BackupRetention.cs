@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Platform.Scheduling;
 
-namespace Jarvis.Server.Backups.Pruning;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A <c>prune-backups</c> setting, such as <c>keep-last=3,keep-weekly=2</c>.</summary>
 internal sealed partial class BackupRetention(string? setting)

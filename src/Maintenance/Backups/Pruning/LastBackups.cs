@@ -1,11 +1,9 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
-namespace Jarvis.Server.Backups.Pruning;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Protects the last backup of a guest whose VMID another guest has now, before that one's pruning deletes it.</summary>
 internal static class LastBackups

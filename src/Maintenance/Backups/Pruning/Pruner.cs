@@ -1,8 +1,7 @@
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.Pruning;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A backup job or a single backup. After each guest's backup, it prunes all backups of that VMID on its storage.</summary>
 /// <param name="Name">What a sentence calls it. Never untrusted text.</param>

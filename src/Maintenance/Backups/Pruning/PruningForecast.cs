@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Backups.Pruning;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>What the next run of a pruner deletes, and how it conflicts with the backup jobs on its storage.</summary>
 internal sealed record PruningForecast(Pruner Pruner)

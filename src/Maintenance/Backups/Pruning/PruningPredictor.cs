@@ -1,14 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Backups.Jobs;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Scheduling;
-using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
-namespace Jarvis.Server.Backups.Pruning;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Predicts what Proxmox's pruning deletes. It prunes all backups of a VMID and guest type on a storage, whichever job

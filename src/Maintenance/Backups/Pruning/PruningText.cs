@@ -1,10 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Settings;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Settings;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Backups.Pruning;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Turns a prediction of pruning into the rows and warnings of a plan.</summary>
 internal static class PruningText

@@ -1,9 +1,9 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Backups.Recovery;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The job that restores guests which exist only as backups.</summary>
 /// <param name="Title">The job's title.</param>

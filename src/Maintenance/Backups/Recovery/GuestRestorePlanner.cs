@@ -1,16 +1,13 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Placement;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Backups.Recovery;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Chooses a VMID, a node and storages for each guest of one plan, and adds up the space that they need.</summary>
 /// <param name="cluster">The cluster.</param>

@@ -1,13 +1,10 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Backups.Recovery;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The tool that plans how to bring guests back from their backups.</summary>
 internal sealed class GuestRestoreTools(

@@ -1,12 +1,7 @@
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
+using Jarvis.Connections.Clusters;
+using Jarvis.Proxmox;
 
-namespace Jarvis.Server.Backups.Recovery;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A guest that does not exist, with its newest usable backup and the configuration in it.</summary>
 internal sealed record RestoreCandidate(BackupGroup Group, BackupFile Backup, StorageView Storage, GuestConfig Config)

@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Persistence.Backups;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.SelfBackups;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The folder of the daily backups of Jarvis, and the space that they may use.</summary>
 internal sealed record DailyBackupFolder(string Path)

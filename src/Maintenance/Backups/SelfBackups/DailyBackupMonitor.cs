@@ -1,9 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.SelfBackups;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>
 /// Raises an alert if the daily backup of Jarvis fails or does not finish. It reads no files, because the backup folder

@@ -1,14 +1,10 @@
 using System.Data.Common;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Backups.SelfBackups;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Backs up the data folder when the newest daily backup is a day old.</summary>
 internal sealed partial class DailyBackupWorker(

@@ -1,11 +1,9 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.SelfBackups;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The <c>/api/recovery-key</c> endpoints for the key that encrypts the secrets in backups of Jarvis.</summary>
 internal static class RecoveryKeyApi

@@ -1,10 +1,8 @@
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
 
-namespace Jarvis.Server.Backups.SelfBackups;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Shows the recovery key, and records that an administrator has stored it.</summary>
 internal sealed class RecoveryKeyService(DataFolder folder, PlainBackupWorker plainBackups, EventLog events)

@@ -1,8 +1,6 @@
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Backups.SelfBackups;
+namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Registers the daily backup of Jarvis and its recovery key.</summary>
 internal static class SelfBackupsSetup

@@ -1,12 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Callers;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Capacity.HighAvailability;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>The REST endpoints for the HA and replication state. Changes are tools.</summary>
 internal static class HaApi

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Capacity.HighAvailability;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>The HA and replication state of a cluster. A part that could not be read is null, with the reason beside it.</summary>
 public sealed record HaOverview(

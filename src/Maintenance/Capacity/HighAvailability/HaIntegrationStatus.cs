@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Search;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Capacity.HighAvailability;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>The search does not suggest HA and replication while there are only single nodes without HA.</summary>
 internal sealed class HaIntegrationStatus(LiveClusters clusters) : IIntegrationStatus

@@ -1,12 +1,9 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Migration;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Capacity.HighAvailability;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>Judges the HA manager's status. Proxmox keeps reporting the last states after the manager has stopped.</summary>
 internal sealed class HaStateEvaluator(ClusterSnapshot snapshot, HaConfiguration ha)

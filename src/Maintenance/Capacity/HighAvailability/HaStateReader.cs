@@ -1,12 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Capacity.HighAvailability;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>Reads the HA and replication state. The page and each guest get it from the same evaluators.</summary>
 internal sealed class HaStateReader(TargetResolver resolver, DependencyService dependencies, TimeProvider time)

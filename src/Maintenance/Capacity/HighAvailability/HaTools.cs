@@ -1,19 +1,15 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
+using Jarvis.Operations.Settings;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Operations.Settings;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Capacity.HighAvailability;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>An HA resource after a change. <c>RequestedState</c> is null once the guest is removed from HA.</summary>
 public sealed record HaResourceReport(string Cluster, [Unit(UnitKind.GuestId)] int Vmid, string? RequestedState)

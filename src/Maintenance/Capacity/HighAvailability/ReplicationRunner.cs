@@ -1,11 +1,9 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Rules;
 
-namespace Jarvis.Server.Capacity.HighAvailability;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>Runs a replication job and follows it through the job's status, because Proxmox starts no task for it.</summary>
 internal sealed class ReplicationRunner(ErrorCatalog catalog, TimeProvider time)

@@ -1,21 +1,15 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Operations.Settings;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Settings;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Capacity.HighAvailability;
+namespace Jarvis.Maintenance.Capacity;
 
 /// <summary>The replication jobs of a guest that were created or run.</summary>
 public sealed record ReplicationReport(string Cluster, [Unit(UnitKind.GuestId)] int Vmid, IReadOnlyList<string> Jobs)

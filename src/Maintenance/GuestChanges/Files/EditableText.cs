@@ -1,11 +1,11 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Unicode;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.GuestChanges.Files;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>
 /// A text file as a reader sees it: redacted, without invisible characters, and with line feeds. Edits apply to that text,

@@ -1,12 +1,11 @@
 using System.Security.Cryptography;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestChanges.Planning;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Hosts.Guests;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.GuestChanges.Files;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>The replacement of one file, which the guest makes only if the file is still as it was read.</summary>
 /// <param name="Path">The requested path.</param>
@@ -159,7 +158,7 @@ internal sealed class FileWritePlanner(
         {
             return FileWrite.Hash(GetContent(await ReadAsync(handle, path, cancellationToken)));
         }
-        catch (Exception e) when (GuestUpdates.Parts.GuestAptRunner.IsCommandError(e) || e is PathRefusedException)
+        catch (Exception e) when (GuestAptRunner.IsCommandError(e) || e is PathRefusedException)
         {
             return null;
         }

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Automation.GuestChanges.Files;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>Replaces the placeholders of one change. A name gets the same password in all of its files and its script.</summary>
 internal sealed partial class GeneratedPasswords

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Automation.GuestChanges.Files;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>
 /// The copies that a restore keeps of files that changed while a script ran, because a user may have edited them. Only root

@@ -1,10 +1,9 @@
 using System.Text.Json.Serialization;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestChanges.Files;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.GuestChanges.History;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>A change inside a guest, or the undo of one. Its texts are untrusted. Viewers get neither its message nor its files.</summary>
 public sealed record GuestChange

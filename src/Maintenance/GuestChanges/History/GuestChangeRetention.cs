@@ -1,10 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Operations.Guests;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Operations.Snapshots;
 
-namespace Jarvis.Server.Automation.GuestChanges.History;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>Applies <see cref="RestorePointRule"/> to the snapshot that the gate has taken before a change inside a guest.</summary>
 internal sealed class GuestChangeRetention(ManagedSnapshotService restorePoints, GuestSnapshotLock guestLock)

@@ -1,15 +1,12 @@
 using System.Linq.Expressions;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Automation.GuestChanges.History;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>Stores each guest's changes. A write cannot be cancelled, because a stopped run must still record how far it got.</summary>
 internal sealed class GuestChangeStore(

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.GuestChanges.History;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>Deletes the generated passwords that nobody has viewed in time.</summary>
 internal sealed class PasswordExpiryWorker(GuestChangeStore store, WorkerSupervisor supervisor)

@@ -1,16 +1,11 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestChanges.Files;
-using Jarvis.Server.Automation.GuestChanges.History;
-using Jarvis.Server.Automation.GuestChanges.Running;
-using Jarvis.Server.Automation.GuestUpdates.Planning;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Hosts.Guests;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.GuestChanges.Planning;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>The plan of an undo, and the change that it reverts.</summary>
 internal sealed record PreparedChangeUndo(Plan Plan, Guid ChangeId);

@@ -1,8 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestChanges.Files;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.GuestChanges.Planning;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>Creates the diffs and scripts of a plan. Text from a file must already be redacted.</summary>
 internal static class PlanBlocks

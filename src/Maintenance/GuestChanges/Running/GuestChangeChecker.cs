@@ -1,17 +1,13 @@
 using System.IO.Enumeration;
 using System.Net;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.GuestUpdates.Comparison;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Hosts.Guests;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Automation.GuestChanges.Running;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>Decides whether a change works. Only its checks can verify it; the comparison can only fail it.</summary>
 internal sealed class GuestChangeChecker(

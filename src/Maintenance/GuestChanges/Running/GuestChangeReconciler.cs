@@ -1,15 +1,10 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Updates;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestChanges.History;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
 using ProxmoxException = Jarvis.Proxmox.ProxmoxException;
 
-namespace Jarvis.Server.Automation.GuestChanges.Running;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>
 /// Reads the result of a change that a restart, a cancellation, the kill switch or a lost connection interrupted. It starts

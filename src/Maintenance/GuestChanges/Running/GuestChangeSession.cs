@@ -1,11 +1,9 @@
 using System.Data.Common;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Updates;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestChanges.History;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.LongRuns;
 
-namespace Jarvis.Server.Automation.GuestChanges.Running;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>A change or undo that is running. It stores each stage before that begins, so that a report after a crash is accurate.</summary>
 internal sealed class GuestChangeSession(

@@ -1,14 +1,11 @@
 using System.Globalization;
 using System.Text;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Automation.GuestChanges.Files;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Guests;
-using Jarvis.Server.Hosts.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Maintenance.Updates;
 
-namespace Jarvis.Server.Automation.GuestChanges.Running;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>What one detached process does in a guest. The timeout applies to the script and to the reload command.</summary>
 internal sealed record GuestWork(string Id, IReadOnlyList<FileWrite> Writes, string? Reload, TimeSpan Timeout)

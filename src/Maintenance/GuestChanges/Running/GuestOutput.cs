@@ -1,7 +1,7 @@
 using System.Text;
-using Jarvis.Server.Hosts.Files;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Automation.GuestChanges.Running;
+namespace Jarvis.Maintenance.GuestChanges;
 
 /// <summary>Redacts the end of a command's output, in which a secret can be cut at either side.</summary>
 internal static class GuestOutput

@@ -1,7 +1,6 @@
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Automation.Power.Plans;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Derives the facts for <see cref="PowerPlanPolicy"/> from the poller's state.</summary>
 internal static class PowerFactsReader

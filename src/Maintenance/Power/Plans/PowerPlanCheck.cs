@@ -1,12 +1,8 @@
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Automation.RollingUpdates;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Operations.Migration;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Guests;
 
-namespace Jarvis.Server.Automation.Power.Plans;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Reports an armed power plan that would fail, before a power cut shows it.</summary>
 [AlertKind(

@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Ups;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Power.Plans;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Describes what a power plan would do with the present readings of one UPS.</summary>
 internal static class PowerPlanForecast

@@ -1,8 +1,8 @@
 using System.Text;
+using Jarvis.Platform.Demo;
 using Jarvis.Safety;
-using Jarvis.Server.Demo;
 
-namespace Jarvis.Server.Automation.Power.Plans;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Sends the steps of a power plan through the safety gate.</summary>
 internal sealed class PowerPlanInvoker(SafetyKernel kernel, DemoSimulator demo)

@@ -1,8 +1,6 @@
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Ups;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Power.Plans;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>The state of a cluster, as far as a power plan depends on it.</summary>
 /// <param name="Sequence">The open sequence of the whole cluster, or null.</param>

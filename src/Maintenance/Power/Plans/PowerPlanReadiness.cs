@@ -1,8 +1,6 @@
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Ups;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Automation.Power.Plans;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Finds what would keep a power plan from shutting its cluster down in time.</summary>
 internal sealed class PowerPlanReadiness(PowerPlanInvoker invoker, ShutdownPlanner planner, IUpsStatusSource upses)

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.References;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Power.Plans;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>The UPSes and users of the power plans. A plan's approval depends on all of them, so it ends with any one.</summary>
 internal sealed class PowerPlanReferences(PowerSettingsStore store, LiveClusters clusters) : IReferenceSource

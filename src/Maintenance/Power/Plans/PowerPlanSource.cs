@@ -1,8 +1,6 @@
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Ups;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Automation.Power.Plans;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Reads only the cached plans, because a power cut must be reported without the database too.</summary>
 internal sealed class PowerPlanSource(

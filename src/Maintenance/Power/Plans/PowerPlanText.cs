@@ -1,9 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Ups;
 
-namespace Jarvis.Server.Automation.Power.Plans;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Describes a power plan for users.</summary>
 internal static class PowerPlanText

@@ -1,14 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Automation.RollingUpdates;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Platform.Workers;
-using Jarvis.Server.Ups;
 
-namespace Jarvis.Server.Automation.Power.Plans;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Follows the UPS of each power plan, and starts or pauses the plan's steps.</summary>
 internal sealed class PowerPlanWorker(

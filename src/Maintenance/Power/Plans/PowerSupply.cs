@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Ups;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Power.Plans;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>The UPSes of a power plan, with their present readings.</summary>
 /// <param name="Upses">The UPSes that still exist.</param>

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Automation.Power.Plans;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>A power plan and its standing approval. Its settings are the approved arguments, and exist nowhere else.</summary>
 internal sealed record StoredPowerPlan(

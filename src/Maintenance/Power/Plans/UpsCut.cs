@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Automation.Power.Plans;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>A power cut at one UPS. It outlasts a restart of Jarvis, unlike the UPS's own status.</summary>
 /// <param name="Ups">The key of the UPS.</param>

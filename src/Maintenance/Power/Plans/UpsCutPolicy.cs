@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Ups;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Power.Plans;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>
 /// Decides when one UPS can no longer be relied on. As in NUT's <c>upsmon</c>, a low battery on battery power and a

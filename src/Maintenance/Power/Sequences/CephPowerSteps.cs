@@ -1,13 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Automation.RollingUpdates;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Sets Ceph's noout flag for a shutdown, waits for Ceph after the start, and clears the flag.</summary>
 internal sealed class CephPowerSteps(CephLocator locator, TargetResolver resolver, PowerSequenceStore store)

@@ -1,10 +1,9 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Tools that shut down nodes with their guests, and start them again.</summary>
 internal sealed class ClusterPowerTools(

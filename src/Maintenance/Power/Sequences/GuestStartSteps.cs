@@ -1,11 +1,11 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Networks;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Operations.Addresses;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Starts the guests that were running before a shutdown, and checks their services.</summary>
 internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks, AddressOwnerFinder owners)

@@ -1,10 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>
 /// Keeps HA from restarting, moving or fencing during a shutdown. Stopping a guest through HA is not enough: HA also

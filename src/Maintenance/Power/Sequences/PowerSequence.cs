@@ -1,9 +1,8 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>
 /// A shutdown and the start that undoes it. Each change is saved before it is made, so that any later run can continue

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 internal sealed class PowerSequenceEntity : RunRecordEntity
 {

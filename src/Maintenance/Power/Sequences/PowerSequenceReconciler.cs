@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.LongRuns;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Settles a run that a restart interrupted. The sequence itself is continued by the power plan or a user.</summary>
 internal sealed class PowerSequenceReconciler : IRunReconciler

@@ -1,13 +1,10 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Power.Plans;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Nodes;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>The result of a shutdown or start. <c>Problems</c> lists what did not stop cleanly or did not come back.</summary>
 public sealed record PowerSequenceReport(

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>
 /// Stores the open and the latest completed sequences of each cluster. They are cached, because workers read them

@@ -1,11 +1,9 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Ends a run that was asked to pause. The message is the reason.</summary>
 public sealed class SequencePausedException(string message) : Exception(message);

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
+using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Finds the guests of a sequence in the current state of the cluster.</summary>
 internal static class SequenceGuests
@@ -50,7 +50,7 @@ internal static class SequenceGuests
                 )
         );
 
-    public static Task<Proxmox.Wire.LiveGuestStatus> ReadStatusAsync(
+    public static Task<LiveGuestStatus> ReadStatusAsync(
         GuestHandle handle,
         CancellationToken cancellationToken
     ) => handle.Client.GetGuestStatusNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Adds a survey to a sequence that has already changed the cluster, without losing the original state.</summary>
 internal static class SequenceMerger

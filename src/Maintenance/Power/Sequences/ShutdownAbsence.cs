@@ -1,6 +1,6 @@
-using Jarvis.Server.Watchers;
+using Jarvis.Maintenance.Watchers;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Announces a shutdown to the watchers, so that they report neither Jarvis nor the cluster as down.</summary>
 internal sealed class ShutdownAbsence(PlannedAbsence absence)

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>A cluster's settings for every shutdown.</summary>
 /// <param name="Stages">The VMIDs of each stage, in the order in which they stop. Null uses the suggested order.</param>

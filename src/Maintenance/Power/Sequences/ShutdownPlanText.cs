@@ -1,9 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Describes a shutdown or start for the user who approves it.</summary>
 internal static class ShutdownPlanText

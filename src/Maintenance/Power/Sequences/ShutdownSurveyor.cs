@@ -1,17 +1,11 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Nodes;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>What a shutdown would stop now.</summary>
 /// <param name="Nodes">The online nodes, in the order in which they are powered off.</param>
@@ -228,7 +222,7 @@ internal sealed class ShutdownSurveyor(
         LiveCluster cluster,
         GuestView view,
         DependencyMap map,
-        Proxmox.GuestConfig? startup,
+        GuestConfig? startup,
         ShutdownSettings settings,
         bool isRunning
     )
@@ -264,7 +258,7 @@ internal sealed class ShutdownSurveyor(
             from guest in guests.DistinctBy(guest => (guest.Node, guest.Type))
             select OptionalPlanRead.TryAsync(
                 token =>
-                    guest.Type is Clusters.State.GuestType.Vm
+                    guest.Type is GuestType.Vm
                         ? client.GetMachinesAsync(guest.Node, token)
                         : client.GetContainersNowAsync(guest.Node, token),
                 timeout,

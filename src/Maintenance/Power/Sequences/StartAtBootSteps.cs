@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.Actions;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Automation.Power.Sequences;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>
 /// A booting node starts its "Start at boot" guests at once: out of the cluster-wide order, on an empty battery, and

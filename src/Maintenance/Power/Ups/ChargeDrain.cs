@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>
 /// The charge of a UPS that reports a discharge on mains power, with nothing that confirms the mains or a test. Some

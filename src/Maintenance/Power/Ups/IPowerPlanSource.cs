@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Lets the alerts of a power cut depend on the power plan.</summary>
 internal interface IPowerPlanSource

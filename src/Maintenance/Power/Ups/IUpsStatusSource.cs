@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>The current status of every UPS, from memory.</summary>
 internal interface IUpsStatusSource

@@ -1,14 +1,13 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>The <c>/api/ups</c> endpoints.</summary>
 internal static class UpsApi

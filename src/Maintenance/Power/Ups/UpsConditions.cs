@@ -1,7 +1,6 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>The values are stored and are part of the API.</summary>
 internal static class UpsAlertKinds

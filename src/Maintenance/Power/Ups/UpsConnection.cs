@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>A UPS on a NUT server, and the nodes that it powers.</summary>
 /// <param name="Key">A unique ID that is never reused.</param>

@@ -1,13 +1,10 @@
 using System.Security.Cryptography;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.References;
-using Jarvis.Server.Ups.Nut;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Validates, tests and records changes to the connections, one at a time.</summary>
 internal sealed class UpsConnectionService(

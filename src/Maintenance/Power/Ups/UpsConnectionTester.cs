@@ -1,10 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Ups.Nut;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Validates the address of a UPS, and reads the UPS once.</summary>
 internal sealed class UpsConnectionTester(NutClient client, TimeProvider time)

@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Adds the UPSes of the nodes to the dependency map.</summary>
 internal sealed class UpsDependencySource(IUpsStatusSource source) : IDependencySource

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>A <see cref="UpsConnection"/> with its <see cref="UpsMemory"/>. It outlives the cluster that it names.</summary>
 internal sealed class UpsEntity

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>The words of NUT's <c>ups.status</c> that Jarvis reads.</summary>
 internal static class UpsFlags

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Telemetry;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>The Prometheus series of each UPS. Without contact, only <c>jarvis_ups_up</c> has a value.</summary>
 internal sealed class UpsGaugeSource(IUpsStatusSource source) : IGaugeSource

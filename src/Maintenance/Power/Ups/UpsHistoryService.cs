@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Records the readings of each UPS in the metric history, and reads its power cuts from the alerts.</summary>
 internal sealed class UpsHistoryService(MetricHistory history, AlertStore alerts, TimeProvider time)

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>The part of a <see cref="UpsTrend"/> that is stored, because a reading after a restart cannot show it.</summary>
 /// <param name="MeasuresInput">Whether the UPS has ever reported a mains voltage.</param>

@@ -1,8 +1,7 @@
-using Jarvis.Server.Demo;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Demo;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Polls every UPS as often as NUT's own monitor does, and updates the alerts.</summary>
 internal sealed class UpsMonitor(

@@ -1,7 +1,6 @@
-using Jarvis.Server.Demo;
-using Jarvis.Server.Ups.Nut;
+using Jarvis.Platform.Demo;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Reads every UPS, and records its status and history.</summary>
 internal sealed class UpsPoller(

@@ -1,6 +1,6 @@
-using Jarvis.Server.Hosts.Temperatures;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Adds the watts of a node's UPS to the node's sensors.</summary>
 internal sealed class UpsPowerSource(IUpsStatusSource source) : ISharedPowerSource

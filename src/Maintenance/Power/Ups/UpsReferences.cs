@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.References;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>The UPSes, and the clusters that they power.</summary>
 internal sealed class UpsReferences(UpsRegistry registry, UpsConnectionService connections)

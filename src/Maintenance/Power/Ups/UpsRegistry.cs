@@ -1,12 +1,12 @@
 using System.Collections.Immutable;
 using System.Data.Common;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Search;
+using Jarvis.Connections.Notifications;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Demo;
+using Jarvis.Platform.Events;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>A UPS, its last status, and the number of consecutive polls that have failed.</summary>
 internal sealed record MonitoredUps(UpsConnection Connection, UpsStatus Status, int FailedPolls = 0)

@@ -1,12 +1,10 @@
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Hosts.Temperatures;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Telemetry;
-using Jarvis.Server.Platform.Workers;
-using Jarvis.Server.Search;
-using Jarvis.Server.Ups.Nut;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 internal static class UpsSetup
 {

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 [JsonConverter(typeof(CamelCaseEnumConverter<UpsState>))]
 public enum UpsState

@@ -1,9 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Jarvis.Safety;
-using Jarvis.Server.Ups.Nut;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>
 /// Converts NUT's variables to a status. Only known status words and numbers in range are used, and a placeholder or a

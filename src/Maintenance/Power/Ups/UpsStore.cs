@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Stores the connections. Its methods throw <c>DbException</c> while the database is unavailable.</summary>
 internal sealed class UpsStore(AppDb db)

@@ -1,7 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Describes a UPS for users. The texts contain nothing that the UPS chooses, except numbers.</summary>
 internal static class UpsText

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace Jarvis.Server.Ups;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>What the polls of a UPS have shown. It is kept while contact is lost, and <see cref="UpsMemory"/> outlasts a restart.</summary>
 internal sealed record UpsTrend

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Operations.Packages;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The package manager of a guest, and the shares that it has mounted.</summary>
 internal sealed partial record GuestSystem(bool UsesApt, IReadOnlyList<string> SharedMounts)

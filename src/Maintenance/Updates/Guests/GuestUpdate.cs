@@ -1,12 +1,10 @@
 using System.Text.Json.Serialization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The progress or result of one guest in a <c>safe_update_guest</c> run.</summary>
 public sealed record GuestUpdate : IRunRecord

@@ -1,10 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The approved settings and the progress of one guest's update.</summary>
 internal sealed class GuestUpdateJob
@@ -22,7 +21,7 @@ internal sealed class GuestUpdateJob
     /// <summary>The containers whose new configuration a user has seen in the plan. Empty on a schedule.</summary>
     public required IReadOnlyList<string> ReconfigurableContainers { get; init; }
 
-    /// <summary>A clause from <see cref="RestorePoints.RollbackRisks"/>, as found just before the update.</summary>
+    /// <summary>A clause from <see cref="RollbackRisks"/>, as found just before the update.</summary>
     public string? RollbackRisk { get; set; }
 
     /// <summary>What ran in the guest before its snapshot or backup.</summary>

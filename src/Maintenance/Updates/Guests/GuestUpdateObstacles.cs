@@ -1,9 +1,7 @@
-using Jarvis.Server.Automation.GuestUpdates.Planning;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Applies the planner's rule for unsupported guests before the chat offers an update.</summary>
 internal sealed class GuestUpdateObstacles(TargetResolver resolver)

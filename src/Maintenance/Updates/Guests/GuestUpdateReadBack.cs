@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Reports the verification of each guest's update as the run's read-back.</summary>
 internal static class GuestUpdateReadBack

@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.LongRuns;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>
 /// Reports an update that a restart, a cancellation or the kill switch interrupted. Never resumes or rolls back: the

@@ -1,6 +1,4 @@
-using Jarvis.Server.Operations.Packages;
-
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The arguments that the plan and the run of a guest update share.</summary>
 internal sealed record GuestUpdateRequest(UpgradeOptions Options, string? App, bool Compose, bool CommunityScript)

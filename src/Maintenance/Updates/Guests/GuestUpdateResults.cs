@@ -1,10 +1,9 @@
-using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The state and the message for each way in which a guest's update can end.</summary>
 internal static class GuestUpdateResults

@@ -1,11 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Power;
-using Jarvis.Server.Operations.Snapshots;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Records the steps of a guest update, and runs those that call Proxmox.</summary>
 internal sealed class GuestUpdateSteps(

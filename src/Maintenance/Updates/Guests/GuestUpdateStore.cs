@@ -1,10 +1,9 @@
 using System.Data.Common;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Stores the latest guest updates of each cluster.</summary>
 internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs, ManagedSnapshotStore restorePoints)

@@ -1,7 +1,7 @@
 using System.Data.Common;
-using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The combined result of a guest's service checks. <c>Detail</c> names the checks that do not pass.</summary>
 internal sealed record GuestVerification(ServiceCheckStatus Status, string Detail)

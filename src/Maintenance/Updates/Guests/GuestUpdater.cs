@@ -1,16 +1,13 @@
 using System.Data.Common;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Guests;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Automation.GuestUpdates.Comparison;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Monitoring.ServiceChecks;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>
 /// Updates one guest. A rollback destroys data, so it needs something that worked before the update and keeps failing

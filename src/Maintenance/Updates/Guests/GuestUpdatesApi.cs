@@ -1,10 +1,8 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The endpoints for pending and past guest updates. The <c>safe_update_guest</c> tool starts an update.</summary>
 internal static class GuestUpdatesApi

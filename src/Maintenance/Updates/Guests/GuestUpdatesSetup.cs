@@ -1,14 +1,8 @@
-using Jarvis.Server.Automation.GuestUpdates.Comparison;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Automation.GuestUpdates.Planning;
-using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
-using Jarvis.Server.Automation.RestorePoints;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 internal static class GuestUpdatesSetup
 {

@@ -1,8 +1,8 @@
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Apps;
 using Jarvis.Safety;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Hosts.Tools;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Prepares text from a guest for plans and results.</summary>
 internal static class UpdateText

@@ -1,7 +1,6 @@
-using Jarvis.Server.Automation.GuestUpdates.Comparison;
-using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The two verifications of an update. <c>Checks</c> is null for a guest without service checks.</summary>
 internal sealed record UpdateVerdict(GuestVerification? Checks, ComparisonResult Comparison)

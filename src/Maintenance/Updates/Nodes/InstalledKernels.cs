@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Operations.Upkeep;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>A package with one kernel. <c>Release</c> is as in <c>uname -r</c>.</summary>
 internal sealed record KernelPackage(string Name, string Release, Version Version, long Bytes)

@@ -1,13 +1,10 @@
 using System.ComponentModel;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Upkeep;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The packages that were removed, and the kernels that are still installed.</summary>
 public sealed record KernelRemovalReport(

@@ -1,13 +1,13 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Nodes;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Nodes;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>How far a maintenance has come.</summary>
 internal sealed record MaintenanceProgress

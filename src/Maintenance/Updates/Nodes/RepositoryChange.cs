@@ -1,8 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Upkeep;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The handles of the repositories that a call enables and disables, and the repositories that result.</summary>
 internal sealed record RepositoryChange(List<string> Enable, List<string> Disable, NodeRepositories After)

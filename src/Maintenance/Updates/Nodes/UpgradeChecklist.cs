@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Operations.Upkeep;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The failures and warnings in the output of Proxmox's checker for a major upgrade.</summary>
 internal sealed partial record UpgradeChecklist(int Passed, IReadOnlyList<(bool IsFailure, string Message)> Findings)

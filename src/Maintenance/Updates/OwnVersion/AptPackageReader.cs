@@ -2,10 +2,9 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>What apt knows about Jarvis's own package.</summary>
 /// <param name="Installed">The installed version.</param>

@@ -1,6 +1,7 @@
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Closes the recommendation of an update at the start that follows it, hours before the next health check.</summary>
 internal sealed class InstalledUpdateWorker(

@@ -1,6 +1,7 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Recommends an update of Jarvis itself, and reports when apt's lists cannot show whether there is one.</summary>
 internal sealed class JarvisUpdateScan(AptPackageReader apt, LiveClusters clusters) : IHealthScanStep

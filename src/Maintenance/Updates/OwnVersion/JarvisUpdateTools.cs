@@ -1,9 +1,8 @@
 using System.ComponentModel;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Jarvis is up to date only if both <c>Update</c> and <c>UnknownBecause</c> are null.</summary>
 public sealed record JarvisUpdateStatus(string Version, string? Update, string? UnknownBecause);

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Alpine's package manager. Its repositories do not mark security updates.</summary>
 internal sealed partial class ApkPackageProgram : GuestPackageProgram

@@ -1,7 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>How long apt may wait and run.</summary>
 internal sealed record AptLimits

@@ -1,8 +1,7 @@
+using Jarvis.Connections.Hosts;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Tools;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Carries commands to a system that uses apt: a node, a container or a VM.</summary>
 internal abstract class AptHost

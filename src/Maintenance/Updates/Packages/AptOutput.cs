@@ -1,8 +1,7 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Tools;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Parses the output of apt-get and dpkg-query in the C locale.</summary>
 internal static partial class AptOutput

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>One suite of a repository. The suite of a flat repository (<c>deb URL /</c>) is empty.</summary>
 internal sealed record AptSource(string Url, string Suite)

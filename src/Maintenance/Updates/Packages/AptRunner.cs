@@ -1,11 +1,9 @@
 using System.Globalization;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The end of apt's output, and the error if apt failed or left packages half-configured.</summary>
 internal sealed record AptResult(string Output, string? Error);

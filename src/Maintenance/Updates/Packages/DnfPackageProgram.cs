@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The package manager of Fedora, RHEL and their derivatives.</summary>
 internal sealed partial class DnfPackageProgram : GuestPackageProgram

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Operations.Nodes;
+using Jarvis.Operations.Nodes;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The records in <see cref="EarlierWork.Progress"/>.</summary>
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]

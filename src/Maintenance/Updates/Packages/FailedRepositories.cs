@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Hosts.Commands;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Finds the repositories that a refresh could not read, and decides whether an upgrade can do without them.</summary>
 internal static partial class FailedRepositories

@@ -1,9 +1,8 @@
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Hosts;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Tools;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>A package manager other than apt, which only guests have.</summary>
 internal abstract partial class GuestPackageProgram

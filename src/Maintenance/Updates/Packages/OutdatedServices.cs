@@ -1,10 +1,9 @@
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The result of restarting outdated services. <c>Pending</c> is null if the processes could not be read.</summary>
 internal sealed record ServiceRestarts(IReadOnlyList<string> Restarted, IReadOnlyList<string>? Pending, string? Error)

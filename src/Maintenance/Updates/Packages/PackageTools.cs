@@ -1,12 +1,11 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The installed packages. <c>LastWords</c> is the end of apt's output.</summary>
 public sealed record PackageReport(string Cluster, string Node, IReadOnlyList<string> Installed, string LastWords);

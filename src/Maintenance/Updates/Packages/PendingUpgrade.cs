@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The changes that an apt upgrade would make.</summary>
 internal sealed record PendingUpgrade(IReadOnlyList<PackageStep> Steps, IReadOnlyList<string> KeptBack)

@@ -1,8 +1,8 @@
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Logs the upgrades of nodes and containers as events, which the Updates page lists. They never quote apt.</summary>
 internal sealed class UpgradeHistory(EventLog events)

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Selects the packages of an upgrade.</summary>
 internal sealed record UpgradeOptions(bool SecurityOnly = false, bool SkipFailedRepositories = false)

@@ -1,8 +1,8 @@
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Lists the changes of an upgrade, without the packages that its options leave out. Changes nothing.</summary>
 internal static class UpgradeSelector

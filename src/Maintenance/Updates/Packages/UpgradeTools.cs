@@ -1,15 +1,13 @@
 using System.ComponentModel;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Nodes;
+using Jarvis.Platform.Core;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Platform.Tools;
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
-namespace Jarvis.Server.Operations.Packages;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Tools that upgrade the packages of nodes, and check those of containers.</summary>
 internal sealed class UpgradeTools(
@@ -281,7 +279,7 @@ internal sealed class UpgradeTools(
     private (GuestHandle Handle, SshAptHost Host) ResolveContainer(GuestRef guest, ClusterKey? cluster)
     {
         var handle = resolver.GetGuest(guest, cluster);
-        if (handle.Type is not Jarvis.Proxmox.ApiGuestType.Lxc)
+        if (handle.Type is not ApiGuestType.Lxc)
         {
             throw new WrongStateException($"{handle.DisplayName} is not a container. Update a VM on the Updates page.");
         }

@@ -1,15 +1,10 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Automation.GuestUpdates.Planning;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Platform.Tools;
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 
-namespace Jarvis.Server.Automation.PendingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Lists and refreshes the package updates of one guest. <see cref="UpgradeTools"/> refreshes those of a container.</summary>
 internal sealed class GuestPackageTools(TargetResolver resolver, GuestAptRunner apt, PendingUpdateCache cache)

@@ -1,8 +1,9 @@
 using System.Text.Json.Serialization;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.PendingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 public enum PendingUpdateKind
 {
@@ -32,7 +33,7 @@ public sealed record PendingUpdateRow(
     string Cluster
 )
 {
-    /// <inheritdoc cref="Apps.AppItem.NewerVersion"/>
+    /// <inheritdoc cref="AppItem.NewerVersion"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? NewerVersion { get; init; }
 }

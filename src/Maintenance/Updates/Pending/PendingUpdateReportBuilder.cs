@@ -1,13 +1,8 @@
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Images;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.PendingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Combines the last checks of nodes, guests and apps. Whatever has no check is reported as unknown.</summary>
 internal sealed class PendingUpdateReportBuilder

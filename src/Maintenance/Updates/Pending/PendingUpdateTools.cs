@@ -1,13 +1,10 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Images;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.PendingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Tools that list pending updates. They never refresh package lists.</summary>
 internal sealed class PendingUpdateTools(

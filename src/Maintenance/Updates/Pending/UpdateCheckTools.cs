@@ -1,17 +1,10 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Automation.GuestUpdates.Planning;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.PendingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Checks all running guests for updates. The switch for regular checks is a schedule of this tool.</summary>
 internal sealed class UpdateCheckTools(

@@ -1,9 +1,8 @@
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Operations.Packages;
 
-namespace Jarvis.Server.Automation.RollingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>What a rolling update will do on one node.</summary>
 internal sealed record NodeUpdatePlan(RollingUpdateNode Node)

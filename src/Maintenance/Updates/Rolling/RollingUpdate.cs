@@ -1,11 +1,10 @@
 using System.Text.Json.Serialization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Events;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.RollingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The progress of a rolling update. It is saved before every step, so that another run can continue it.</summary>
 public sealed record RollingUpdate : IRunRecord

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Automation.RollingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 internal sealed class RollingUpdateEntity : RunRecordEntity
 {

@@ -1,9 +1,8 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Automation.RollingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 internal sealed class RollingUpdateNotifier() : EventNotifier("rolling-update")
 {

@@ -1,8 +1,7 @@
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Operations.Packages;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Nodes;
 
-namespace Jarvis.Server.Automation.RollingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The parts of a rolling update that run apt on the current node.</summary>
 internal sealed class RollingUpdatePackageSteps(

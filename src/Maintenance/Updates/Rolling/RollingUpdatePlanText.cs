@@ -1,12 +1,11 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Nodes;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.RollingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Builds the plan that a user approves from the planner's decisions.</summary>
 internal static class RollingUpdatePlanText

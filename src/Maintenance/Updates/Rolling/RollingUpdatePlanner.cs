@@ -1,13 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Operations.Snapshots;
 
-namespace Jarvis.Server.Automation.RollingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The plan of a rolling update, and the update with the decisions behind that plan.</summary>
 internal sealed record PreparedRollingUpdate(Plan Plan, RollingUpdate Update);

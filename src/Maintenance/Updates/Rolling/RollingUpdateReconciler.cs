@@ -1,12 +1,11 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Platform.Callers;
 
-namespace Jarvis.Server.Automation.RollingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>
 /// Reports a rolling update that a restart interrupted, and asks the gate to resume it. The approval ended with the

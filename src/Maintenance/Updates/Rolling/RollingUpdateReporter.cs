@@ -1,9 +1,9 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Nodes;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Automation.RollingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Describes the state in which a rolling update has left its cluster, and logs it as an event.</summary>
 internal sealed class RollingUpdateReporter(EventLog events, MaintenanceFlagLog flags)

@@ -1,13 +1,11 @@
 using System.Data.Common;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Nodes;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.RollingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Runs an approved rolling update node by node, until it finishes, fails, or is paused or stopped.</summary>
 internal sealed class RollingUpdateRunner(

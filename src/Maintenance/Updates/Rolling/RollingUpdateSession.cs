@@ -1,9 +1,8 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Automation.RollingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>One authorized run of a rolling update: what it may touch, and its progress.</summary>
 internal sealed class RollingUpdateSession(

@@ -1,8 +1,7 @@
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.RollingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Stores the latest rolling updates of each cluster.</summary>
 internal sealed class RollingUpdateStore(AppDb db, LongRunTracker runs)

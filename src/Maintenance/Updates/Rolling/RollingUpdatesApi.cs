@@ -1,8 +1,7 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Automation.RollingUpdates;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The <c>/api/rolling-updates</c> endpoint. Tools start, pause and resume an update.</summary>
 internal static class RollingUpdatesApi

@@ -1,6 +1,6 @@
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Watchers.Standby;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>
 /// Reports the watcher's alerts during an outage, and afterwards resolves each of them or hands it over to the main

@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Watchers.Standby;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>The watcher's main loop: checks in with the main instance, and passes the result on.</summary>
 internal sealed partial class CheckInWorker(

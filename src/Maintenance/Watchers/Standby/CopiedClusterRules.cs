@@ -1,10 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Operations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Planning;
 
-namespace Jarvis.Server.Watchers.Standby;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Answers detection's questions about what is expected, such as an offline backup server, from the watcher's copy.</summary>
 internal sealed class CopiedClusterRules(WatcherFiles files, LiveClusters clusters)

@@ -6,11 +6,10 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Watchers.Standby;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>A request to the main instance failed.</summary>
 /// <param name="cause">Completes "Jarvis is down: ", such as "it does not respond".</param>

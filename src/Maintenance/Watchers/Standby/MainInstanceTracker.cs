@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Watchers.Standby;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>
 /// Judges the main instance by consecutive check-ins. It counts instead of reading a clock, because the clock of a

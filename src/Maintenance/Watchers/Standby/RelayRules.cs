@@ -1,6 +1,6 @@
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Watchers.Standby;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Decides which instance reports an alert of the watcher. Has no side effects.</summary>
 internal static class RelayRules

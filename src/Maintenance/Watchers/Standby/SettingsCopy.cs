@@ -1,12 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Connections.Notifications;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Watchers.Standby;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Writes the main instance's settings into the stores that detection and delivery read on the watcher.</summary>
 internal sealed class SettingsCopy(

@@ -1,20 +1,11 @@
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Monitoring.ServiceChecks.Storage;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Notifications;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Watchers.Standby;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>
 /// The composition root of <c>jarvis watch</c>: the server's polling, detection and delivery, without a listener, the

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Watchers.Standby;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Decides after each check-in whether the watcher stays silent or stands in, and for which clusters.</summary>
 internal sealed class TakeoverCoordinator(

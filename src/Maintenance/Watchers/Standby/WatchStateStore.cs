@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Server.Watchers.Standby;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>What a watcher must remember across its own restarts. All times are of the watcher's clock.</summary>
 internal sealed record WatchState

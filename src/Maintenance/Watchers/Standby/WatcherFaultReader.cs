@@ -1,8 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Connections.Notifications;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Watchers.Standby;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Finds out whether the watcher could send an alert now.</summary>
 internal sealed class WatcherFaultReader(WatchStateStore states, AlertStore alerts, DeliveryHealth delivery)

@@ -1,13 +1,11 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Outbox;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Notifications;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Watchers.Standby;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>
 /// Queues the watcher's messages. Queuing the same state again does not notify again, so callers can repeat a step after

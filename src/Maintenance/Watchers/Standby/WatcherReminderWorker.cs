@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Watchers.Standby;
+namespace Jarvis.Maintenance.Watchers;
 
 /// <summary>Repeats the watcher's open messages during an outage, and deletes old deliveries.</summary>
 internal sealed class WatcherReminderWorker(

@@ -1,8 +1,8 @@
 using System.Collections.Frozen;
 using System.Reflection;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The kinds of alerts that the server's classes declare with <see cref="AlertKindAttribute"/>.</summary>
 internal static class AlertCatalog

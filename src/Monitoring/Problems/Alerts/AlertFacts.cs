@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Data that code needs from an alert, such as the task that failed. It is stored with the alert as JSON, so its

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Declares a kind of alert that this class raises and clears. Each kind has exactly one such class.</summary>
 /// <param name="name">The identifier. It is stored and is part of the API.</param>

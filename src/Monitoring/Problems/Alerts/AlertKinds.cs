@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// The names of the alert kinds that other classes refer to. <see cref="AlertCatalog"/> has all kinds. The values are
@@ -6,7 +6,7 @@ namespace Jarvis.Server.Monitoring.Alerts;
 /// </summary>
 public static class AlertKinds
 {
-    /// <summary>A guest stopped unexpectedly. See <see cref="Detection.GuestCrashDetector"/>.</summary>
+    /// <summary>A guest stopped unexpectedly. See <see cref="GuestCrashDetector"/>.</summary>
     public const string GuestCrashed = "guest-crashed";
 
     /// <summary>Many guests stopped together. It is the parent of their alerts.</summary>

@@ -1,10 +1,8 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Creates the message of an alert. Its events carry the whole alert.</summary>
 internal sealed class AlertNotifier() : EventNotifier("alert")

@@ -1,11 +1,8 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Raises, updates and clears alerts to match the current conditions. It compares states, so a missed evaluation or a

@@ -1,9 +1,7 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Migration;
-using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Stores active and cleared alerts.</summary>
 internal sealed class AlertStore(AppDb db, EventLog events, RecordMigration migration, TimeProvider time) : IDisposable

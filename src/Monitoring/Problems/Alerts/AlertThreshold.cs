@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// The values at which an alert is raised and cleared. A null value is inherited from the defaults, or is not monitored

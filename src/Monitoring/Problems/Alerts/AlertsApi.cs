@@ -1,20 +1,12 @@
 using System.ComponentModel.DataAnnotations;
 using System.Data.Common;
 using System.Security.Claims;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.References;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// A page of alerts, newest first. Pass <c>Next</c> as <c>before</c> to get the next page. <c>error</c> is the reason

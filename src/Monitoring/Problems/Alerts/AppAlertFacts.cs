@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The apps that an alert of a guest is about, the latest to fail first.</summary>
 internal sealed record AppAlertFacts(IReadOnlyList<AlertedApp> Apps);

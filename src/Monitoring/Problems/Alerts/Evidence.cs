@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Events;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>An observed value with its label and its threshold or expected value, formatted for display.</summary>
 public sealed record Evidence(string Label, string Value, string? Expected = null, DateTimeOffset? At = null)

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Decides whether the autonomy level silences a new alert.</summary>
 internal interface IAlertSilencePolicy

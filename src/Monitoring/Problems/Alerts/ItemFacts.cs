@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The parts of its target that an alert is about, worst first, such as file systems or services.</summary>
 /// <param name="Items">Null if the alert has other facts.</param>

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The fix that the catalog of known errors offers for an alert.</summary>
 internal sealed record KnownErrorFacts(OfferedFix? Offer)

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The facts of a <see cref="AlertKinds.MassCrash"/> alert. They include the guests that have recovered.</summary>
 /// <param name="Count">The number of guests.</param>

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>A quantity that is compared with thresholds.</summary>
 /// <param name="Name">The name used in settings.</param>

@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Explains why the target of an alert cannot be measured. Such an alert stays open.</summary>
 internal static class MeasurementGaps

@@ -1,8 +1,7 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The alert thresholds that users have set, globally and per target.</summary>
 public sealed record MonitorSettings

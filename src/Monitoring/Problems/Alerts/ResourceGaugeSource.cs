@@ -1,10 +1,9 @@
 using System.Collections.Immutable;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Telemetry;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Collects the inputs of <see cref="ResourceGauges"/> from memory. Makes no call to Proxmox or the database.</summary>
 internal sealed partial class ResourceGaugeSource(

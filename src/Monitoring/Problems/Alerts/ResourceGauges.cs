@@ -1,8 +1,8 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Telemetry;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>What is known about a cluster at the time of a scrape.</summary>
 /// <param name="View">The last polled state.</param>

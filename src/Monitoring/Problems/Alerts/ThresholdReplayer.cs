@@ -1,9 +1,6 @@
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Alerts;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// A period in which a threshold would have been exceeded, with the worst value. <c>To</c> is null if it is still

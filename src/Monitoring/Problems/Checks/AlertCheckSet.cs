@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.Checks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The implementations of <see cref="IAlertCheck"/> that this process runs.</summary>
 internal sealed class AlertCheckSet(IReadOnlyList<Type> types)

@@ -1,12 +1,8 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Operations.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Nodes;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.Checks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Reports Ceph's noout flag if Jarvis set it for a node reboot and did not clear it.</summary>
 [AlertKind(Kind, "still has Ceph's noout flag set")]

@@ -1,11 +1,8 @@
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Checks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The unhealthy disks or pools that the alert of a node is about.</summary>
 internal sealed partial record ComponentFacts(IReadOnlyList<ComponentState> Components)

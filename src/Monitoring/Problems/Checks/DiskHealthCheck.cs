@@ -1,8 +1,6 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Monitoring.Checks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Reports disks with a bad SMART status.</summary>
 [AlertKind(AlertKinds.DiskHealth, "has an unhealthy disk")]

@@ -1,11 +1,7 @@
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Operations.Migration;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
 
-namespace Jarvis.Server.Monitoring.Checks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Reports that HA has resources but is disarmed, unless a shutdown by Jarvis needs that right now.</summary>
 [AlertKind(Kind, "has HA disarmed")]

@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Checks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>A check of each online node in turn. A node that cannot be read keeps its alerts and is retried soon.</summary>
 internal abstract class NodeAlertCheck(TimeProvider time) : IAlertCheck

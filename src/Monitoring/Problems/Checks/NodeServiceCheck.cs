@@ -1,9 +1,6 @@
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Checks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Reports the failed systemd services of nodes.</summary>
 [AlertKind(AlertKinds.ServiceFailed, "has a failed service")]

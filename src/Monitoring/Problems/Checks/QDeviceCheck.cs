@@ -1,8 +1,6 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Checks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Checks each node's connection to the QDevice. Without its vote, the next node failure may cost quorum.</summary>
 [AlertKind(Kind, "has lost its QDevice")]

@@ -1,10 +1,8 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Checks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Reports devices at their temperature limits, and stopped fans. It uses the last poll and makes no calls.</summary>
 [AlertKind(

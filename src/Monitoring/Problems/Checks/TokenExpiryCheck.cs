@@ -1,14 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Checks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Warns before Jarvis's own API token or its user expires. Afterwards, Proxmox only says that authentication failed.</summary>
 [AlertKind(Kind, "has an API token that expires soon", Cleared = "The API token of {name} no longer expires soon.")]

@@ -1,9 +1,6 @@
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Checks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Raises one warning for each target with a check that keeps failing.</summary>
 [AlertKind(AlertKinds.CheckFailed, "could not be checked completely")]

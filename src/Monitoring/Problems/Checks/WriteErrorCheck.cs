@@ -1,10 +1,7 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Checks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The guests that were running on a thin pool while it was full, and when that was last seen.</summary>
 internal sealed record WriteErrorFacts(DateTimeOffset FullAt, IReadOnlyList<int> Guests);

@@ -1,7 +1,6 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Names the guests of an outage in its evidence, because their own alerts get no notification.</summary>
 internal static class AffectedGuests

@@ -1,9 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Migration;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 internal enum MeasuredItem
 {

@@ -1,14 +1,13 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The dependencies of every <see cref="AlertWorker"/>.</summary>
 internal sealed record AlertWorkerServices(AlertStore Alerts, AlertReconciler Reconciler, WorkerSupervisor Supervisor);
 
 /// <summary>
 /// The alert loop of a feature that has its own data and its own pace, such as a UPS. A check that queries Proxmox
-/// implements <see cref="Checks.IAlertCheck"/> instead. Call <see cref="PeriodicWorker.Wake"/> when the feature is
+/// implements <see cref="IAlertCheck"/> instead. Call <see cref="PeriodicWorker.Wake"/> when the feature is
 /// configured.
 /// </summary>
 internal abstract class AlertWorker(AlertWorkerServices services, string job) : PeriodicWorker(services.Supervisor, job)

@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The monitor's state for one cluster between evaluations.</summary>
 internal sealed class ClusterMonitorState(

@@ -1,8 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>A request to ask a node why one of its guests has stopped or paused without explanation.</summary>
 internal sealed record GuestProbeRequest(GuestView Guest, bool IsHalted, GuestSighting? LastRunning);

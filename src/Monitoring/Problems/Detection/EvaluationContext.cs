@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The inputs of an evaluation other than the cluster state.</summary>
 /// <param name="Elapsed">The monotonic time.</param>

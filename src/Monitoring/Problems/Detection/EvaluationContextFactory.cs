@@ -1,10 +1,8 @@
 using System.Collections.Immutable;
 using System.Data.Common;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Supplies the time, the planned downtime and the service checks for an evaluation.</summary>
 internal sealed class EvaluationContextFactory(

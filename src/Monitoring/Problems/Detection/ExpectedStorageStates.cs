@@ -1,8 +1,7 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>A state of a storage that looks like a fault, but that a user chose.</summary>
 internal enum ExpectedStorageState

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>A linear regression of usage over time.</summary>
 /// <param name="PerDay">The growth per day.</param>

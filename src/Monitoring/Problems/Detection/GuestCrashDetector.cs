@@ -1,8 +1,6 @@
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Detects that a guest has crashed, as opposed to being shut down, backed up or migrated. Stateful: use one instance

@@ -1,15 +1,11 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Journal;
-using Jarvis.Server.Platform.Http;
 using ClusterTask = Jarvis.Proxmox.Wire.ClusterTask;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Why a guest stopped: unknown, a crash, a shutdown from inside the guest, or a requested stop.</summary>
 public enum GuestStopCause

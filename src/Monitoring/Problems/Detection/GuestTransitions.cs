@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The state of a guest in the monitor's state machine.</summary>
 internal enum TrackedGuestState

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>A guest or node that is expected to be running. See <see cref="LastKnownStateEntity"/>.</summary>
 internal sealed record LastKnownState(string Target, string Node, DateTimeOffset? StartedAt);

@@ -1,9 +1,8 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Gives the crashes of guests that stop together one parent, which lasts until the last of them has recovered. A guest

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Lets the probes of many guests that one poll shows as stopped share their reads of a node.</summary>
 internal sealed class MassStopReads(IEnumerable<GuestProbeRequest> requests)

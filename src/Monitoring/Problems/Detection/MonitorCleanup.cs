@@ -1,11 +1,7 @@
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Connections.Clusters;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Closes the alerts and recommendations of clusters that were removed while the server was down, and applies retention.</summary>
 /// <remarks>A watcher has no recommendations.</remarks>

@@ -1,12 +1,9 @@
 using System.Data.Common;
 using System.Threading.Channels;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Holds the monitor's state for each cluster, and signals when a status evaluation is due.</summary>
 internal sealed class MonitorStateRegistry(

@@ -1,7 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Tracks a cluster's running and recently finished tasks, to explain why a guest or node is down. Times are local

@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The alert loop for a problem of Jarvis itself. Its alerts belong to the primary cluster.</summary>
 internal abstract class SelfAlertWorker(LiveClusters clusters, AlertWorkerServices services, string job)

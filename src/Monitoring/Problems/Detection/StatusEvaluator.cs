@@ -1,7 +1,4 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Raises and clears the alerts for crashed guests (see <see cref="GuestCrashDetector"/>), offline nodes, lost quorum

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The facts of a guest that crashed or keeps crashing.</summary>
 /// <param name="ProofOfCrash">What distinguishes the crash from a shutdown inside the guest, if anything does.</param>

@@ -1,9 +1,8 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Server.Monitoring.Alerts;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The thresholds under which a condition was found. They tell a recovery from a change of the settings.</summary>
 internal sealed record ThresholdBasis(MonitorSettings Settings, IReadOnlyList<Measure> Measures)

@@ -1,6 +1,4 @@
-using Jarvis.Server.Monitoring.Alerts;
-
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// The state of one value against its thresholds, with hysteresis. Transitions are pure, so live evaluation and replay

@@ -1,6 +1,6 @@
-using Jarvis.Server.Operations;
+using Jarvis.Operations.Planning;
 
-namespace Jarvis.Server.Monitoring.Remediation;
+namespace Jarvis.Monitoring.Problems;
 
 internal static class AutonomyLevelNames
 {

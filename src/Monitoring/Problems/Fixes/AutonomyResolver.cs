@@ -1,7 +1,7 @@
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Remediation;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The autonomy settings of one cluster: a level, plus overrides per runbook and per guest tag.</summary>
 public sealed record AutonomyRules

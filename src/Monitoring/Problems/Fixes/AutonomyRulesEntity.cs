@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Monitoring.Remediation;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The autonomy rules of a cluster.</summary>
 internal sealed class AutonomyRulesEntity

@@ -1,13 +1,8 @@
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Monitoring.Remediation;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Replans an incident's fix against the current state when a user opens it, and requests approval from the safety

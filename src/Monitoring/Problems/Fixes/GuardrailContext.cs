@@ -1,7 +1,4 @@
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Runbooks;
-
-namespace Jarvis.Server.Monitoring.Remediation;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// The inputs of the guardrails. They are read from storage, so a restart does not reset any guardrail.

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Remediation;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Makes a maintenance window active for a duration from each occurrence of a schedule.</summary>
 public sealed record MaintenanceRepeat(string Schedule, string TimeZone, int DurationMinutes)

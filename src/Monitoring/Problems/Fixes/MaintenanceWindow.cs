@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Remediation;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// A period of planned work. Outages and slowdowns of the target are expected, and no fixes run. A window without an

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Monitoring.Remediation;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The gate's latest preview of a proposed fix, and who would run it.</summary>
 internal sealed record ProposalPreview(

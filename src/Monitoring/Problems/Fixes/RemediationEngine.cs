@@ -1,20 +1,11 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Monitoring.Runbooks.Custom;
-using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Platform.Workers;
 
-namespace Jarvis.Server.Monitoring.Remediation;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Advances an incident by one step: diagnose, propose or run a fix, verify. Each step is stored before it takes

@@ -2,13 +2,13 @@ using System.Data.Common;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.EntityFrameworkCore;
 using DeletedAccounts = Jarvis.Safety.DeletedAccounts;
 
-namespace Jarvis.Server.Monitoring.Remediation;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Stores autonomy rules and maintenance windows. Each change is also posted as an event.</summary>
 internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvider time) : IClusterData, IAccountData

@@ -1,12 +1,10 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Hosting;
 
-namespace Jarvis.Server.Monitoring.Remedies;
+namespace Jarvis.Monitoring.Problems;
 
 internal enum RemedyType
 {

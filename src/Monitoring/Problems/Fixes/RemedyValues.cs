@@ -1,9 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Remedies;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The values that the rows of <c>remedies.tsv</c> can insert and test. A flag has an empty value.</summary>
 internal static class RemedyValues

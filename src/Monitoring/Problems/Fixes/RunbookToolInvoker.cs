@@ -1,13 +1,11 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Workers;
 
-namespace Jarvis.Server.Monitoring.Remediation;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Calls tools on behalf of runbooks, through the safety gate.</summary>
 internal sealed class RunbookToolInvoker(SafetyKernel kernel)

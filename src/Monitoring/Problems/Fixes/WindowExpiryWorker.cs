@@ -1,8 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Remediation;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Ends a window that marks its target as intentionally off, once the target has run again for an hour.</summary>
 internal sealed class WindowExpiryWorker(

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.Incidents;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Looks for the cause of an incident in the background.</summary>
 internal interface IIncidentInvestigator

@@ -1,9 +1,7 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.Incidents;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// The diagnosis and remediation of a problem. It names its subject, because it outlasts its alerts. The alerts hold the
@@ -111,7 +109,7 @@ public sealed record Incident : IProjectedEntry<Incident>
         && Attempts.Any(a => a.Runbook == last.Runbook && a.Outcome is RemediationAttempt.Completed);
 
     internal bool IsEscalatedWithoutFix =>
-        State is IncidentState.Escalated && EscalationReason is Incidents.EscalationReason.NoFix;
+        State is IncidentState.Escalated && EscalationReason is Problems.EscalationReason.NoFix;
 
     /// <summary>Returns the evidence of the primary alert, which is null if it has expired, and then the incident's.</summary>
     internal IReadOnlyList<Evidence> GetAllEvidence(Alert? alert) => [.. alert?.Evidence ?? [], .. Evidence];

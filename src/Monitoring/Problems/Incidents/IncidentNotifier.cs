@@ -1,11 +1,8 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.Incidents;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Creates the message of an incident and its primary alert, which replaces that of the alert alone.</summary>
 internal sealed class IncidentNotifier(AlertStore alerts, IncidentStore incidents) : IRecordNotifier

@@ -1,11 +1,8 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Incidents;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Periodically reconciles incidents with the active alerts: opens new incidents, advances open ones and resolves those

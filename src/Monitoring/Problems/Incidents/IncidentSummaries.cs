@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Incidents;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The summaries of incident events that mention a fix. They say that a fix ran only if its call completed.</summary>
 internal static class IncidentSummaries

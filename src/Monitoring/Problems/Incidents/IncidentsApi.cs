@@ -1,16 +1,12 @@
 using System.Data.Common;
 using System.Security.Claims;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Monitoring.Incidents;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The latest incidents, newest first.</summary>
 public sealed record IncidentList(IReadOnlyList<Incident> Items);

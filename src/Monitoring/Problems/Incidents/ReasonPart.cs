@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Jarvis.Server.Monitoring.Incidents;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>One or more sentences of the reason why no fix is running.</summary>
 /// <param name="Text">The sentences.</param>

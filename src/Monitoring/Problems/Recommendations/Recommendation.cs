@@ -1,11 +1,8 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.HealthChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>A risk that a health check has found. Unlike an alert, it does not mean that something is broken.</summary>
 public sealed record Recommendation : IProjectedEntry<Recommendation>

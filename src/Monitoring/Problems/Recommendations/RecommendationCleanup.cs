@@ -1,8 +1,7 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.HealthChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Closes the recommendations of a removed cluster or guest, and those that a setting has fixed.</summary>
 internal sealed class RecommendationCleanup(HealthScanWorker scans) : IClusterData

@@ -1,8 +1,8 @@
 using System.Collections.Frozen;
 using System.Globalization;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.HealthChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Describes a kind of recommendation. The rows are in <c>recommendation-kinds.tsv</c>.</summary>
 /// <param name="Kind">The stored identifier.</param>

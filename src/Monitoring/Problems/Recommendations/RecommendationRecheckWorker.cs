@@ -1,11 +1,9 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.HealthChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Updates a cluster's recommendations after a run of a tool that may have fixed one, so that it disappears.</summary>
 internal sealed class RecommendationRecheckWorker(

@@ -1,10 +1,9 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Monitoring.HealthChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The recommendations that share a remedy. <c>Summaries</c> describes the first of them.</summary>
 public sealed record RecommendationRow(

@@ -1,9 +1,7 @@
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Operations;
 
-namespace Jarvis.Server.Monitoring.Runbooks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Proposes removing a stale guest lock. It always needs approval, because removing a lock that is still in use can

@@ -1,10 +1,8 @@
 using System.Text.Json.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Monitoring.Runbooks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The tool call that a runbook would make now, or the reason why it cannot make one.</summary>
 internal abstract record RemediationPlan

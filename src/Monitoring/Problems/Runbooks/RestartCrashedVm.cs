@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Runbooks;
+namespace Jarvis.Monitoring.Problems;
 
 internal sealed class RestartCrashedVm(GuestAgentTracker agents) : RestartCrashedGuest(GuestType.Vm)
 {

@@ -1,10 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Operations;
 
-namespace Jarvis.Server.Monitoring.Runbooks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Restarts pvestatd on a node that sends no statistics. The gate requires approval for Proxmox's services.</summary>
 internal sealed class RestartStatusDaemon : Runbook

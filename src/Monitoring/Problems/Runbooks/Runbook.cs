@@ -1,9 +1,7 @@
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Operations;
 
-namespace Jarvis.Server.Monitoring.Runbooks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Fixes one kind of alert with one tool. Built-in subclasses are registered automatically.</summary>
 internal abstract class Runbook

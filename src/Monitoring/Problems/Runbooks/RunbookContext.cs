@@ -1,11 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
 
-namespace Jarvis.Server.Monitoring.Runbooks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The problem that a runbook should fix, and the current state of the cluster.</summary>
 internal sealed record RunbookContext

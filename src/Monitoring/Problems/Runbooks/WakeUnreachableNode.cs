@@ -1,10 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Operations;
 
-namespace Jarvis.Server.Monitoring.Runbooks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Sends a Wake-on-LAN packet to an offline node. The incident, not the tool call, waits for the node to boot.

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Sample checks for the demo's homelab. The simulator answers them, so their addresses are never contacted.</summary>
 internal static class DemoServiceChecks

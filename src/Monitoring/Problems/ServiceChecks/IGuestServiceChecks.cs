@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Lists and runs the service checks of a guest. The caller must already have checked access to the guest.</summary>
 public interface IGuestServiceChecks

@@ -1,6 +1,4 @@
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
-
-namespace Jarvis.Server.Monitoring.ServiceChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The definition of a service check.</summary>
 internal sealed record ServiceCheck(string Id, string Cluster, int Vmid, ServiceCheckSettings Settings);

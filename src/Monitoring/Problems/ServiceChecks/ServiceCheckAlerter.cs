@@ -1,9 +1,7 @@
 using System.Collections.Immutable;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Decides which service checks have an alert, and which alerts are withheld.</summary>
 internal sealed class ServiceCheckAlerter(AlertStore alerts, EvaluationContextFactory contexts)

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.ServiceChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The checks that an alert of a guest is about.</summary>
 internal sealed record ServiceCheckFacts(IReadOnlyList<ServiceCheckProblem> Checks);

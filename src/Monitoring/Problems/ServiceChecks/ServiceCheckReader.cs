@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Returns the checks that are in the current caller's scope, with their latest results.</summary>
 internal sealed class ServiceCheckReader(ServiceCheckRegistry registry, LiveClusters clusters, TimeProvider time)

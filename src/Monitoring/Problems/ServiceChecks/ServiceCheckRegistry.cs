@@ -1,10 +1,8 @@
 using System.Collections.Immutable;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.ServiceChecks.Storage;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Persistence;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Holds all checks in memory, loaded on first use, and writes changes through to the store. It does not apply scopes.

@@ -1,9 +1,6 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
-using Jarvis.Server.Monitoring.ServiceChecks.Storage;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Runs checks and records their results.</summary>
 internal sealed class ServiceCheckRunner(

@@ -1,9 +1,8 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Validates the settings of a check, without any network traffic.</summary>
 internal static partial class ServiceCheckValidator

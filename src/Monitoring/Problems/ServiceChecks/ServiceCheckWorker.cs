@@ -1,10 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.ServiceChecks.Storage;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Starts the checks that are due, evaluates their alerts and saves their history.</summary>
 internal sealed class ServiceCheckWorker(

@@ -1,16 +1,11 @@
 using System.Security.Claims;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.ServiceChecks.Storage;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The <c>/api/service-checks</c> endpoints.</summary>
 internal static class ServiceChecksApi

@@ -1,9 +1,6 @@
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
-using Jarvis.Server.Monitoring.ServiceChecks.Storage;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks;
+namespace Jarvis.Monitoring.Problems;
 
 internal static class ServiceChecksSetup
 {

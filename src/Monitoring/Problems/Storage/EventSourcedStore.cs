@@ -1,10 +1,9 @@
 using System.Data.Common;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Monitoring.Storage;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// An event-sourced store for the records of one event family. Each event holds the complete record after the change.

@@ -1,6 +1,4 @@
-using Jarvis.Server.Monitoring.Alerts;
-
-namespace Jarvis.Server.Monitoring.Migration;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Compares causes by their evidence, for the first evaluation of an alert of data formats 1 to 3 whose text does not

@@ -1,10 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Migration;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Derives the codes and facts of alerts from their text (data formats 1 to 3). The wordings are those of the releases

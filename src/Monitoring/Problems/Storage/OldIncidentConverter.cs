@@ -1,8 +1,6 @@
 using System.Text.Json;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
 
-namespace Jarvis.Server.Monitoring.Migration;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Converts the incidents of data formats 1 to 4, which repeat their alert's acknowledgement, silence and evidence.</summary>
 internal static class OldIncidentConverter

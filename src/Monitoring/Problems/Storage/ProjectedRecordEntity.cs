@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Monitoring.Storage;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The latest state of an alert, incident or recommendation.</summary>
 internal sealed class ProjectedRecordEntity

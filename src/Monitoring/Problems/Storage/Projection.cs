@@ -1,10 +1,10 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.Storage;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>A record in a <see cref="EventSourcedStore{T}"/>.</summary>
 internal interface IProjectedEntry<T>

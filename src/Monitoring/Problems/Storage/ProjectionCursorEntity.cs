@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Monitoring.Storage;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The last event that was applied to the records of a family.</summary>
 internal sealed class ProjectionCursorEntity

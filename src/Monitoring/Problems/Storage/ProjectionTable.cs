@@ -1,7 +1,7 @@
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Monitoring.Storage;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// The tables in <c>jarvis.db</c> that hold the projected records and each family's position in the event log. They can

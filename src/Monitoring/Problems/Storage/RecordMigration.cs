@@ -1,11 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Monitoring.Migration;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Appends one event in the current form for each alert and incident of an earlier data format. The old events stay,

@@ -1,12 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Hardware;
-using Jarvis.Server.Operations.Placement;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.ContainerAccess;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A change that the root program on a node makes, instead of the API.</summary>
 internal sealed record RootChange(NodeShell Shell, ContainerAccessRequest Request);

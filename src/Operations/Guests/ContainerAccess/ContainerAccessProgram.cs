@@ -1,12 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.RootPrograms;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.ContainerAccess;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>One setting of a container. A null value removes it.</summary>
 /// <param name="Vmid">Null checks the setting for a container that does not exist yet.</param>

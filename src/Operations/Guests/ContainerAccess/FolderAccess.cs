@@ -1,8 +1,8 @@
 using System.Globalization;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.ContainerAccess;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>What the users of an unprivileged container may do in a folder of the node. Its files can differ.</summary>
 internal sealed record FolderAccess

@@ -1,12 +1,12 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.ContainerAccess;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A folder or device of the node as a container gets it.</summary>
 /// <param name="Path">The path on the node.</param>

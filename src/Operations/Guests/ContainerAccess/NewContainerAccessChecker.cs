@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Hosts.Tools;
 
-namespace Jarvis.Server.Operations.ContainerAccess;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>
 /// Checks the folders, devices and features that a job gives to a container that it creates. The gate cannot plan these

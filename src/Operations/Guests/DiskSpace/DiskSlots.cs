@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.Rules;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Automation.DiskSpace;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Finds the drive in a VM's configuration that the guest sees as a certain disk.</summary>
 internal static partial class DiskSlots

@@ -1,16 +1,12 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Platform.Tools;
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 
-namespace Jarvis.Server.Automation.DiskSpace;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A file system that has grown. <c>Disk</c> is null if unused space was enough, and the size if it was not read.</summary>
 public sealed record AddedSpaceReport(string MountPoint, string? Disk, [Unit(UnitKind.Bytes)] long? TotalBytes);

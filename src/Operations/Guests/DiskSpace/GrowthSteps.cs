@@ -1,8 +1,8 @@
 using System.Globalization;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.DiskSpace;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>What has to grow so that a VM's file system gets more space. Space that is unused comes first.</summary>
 internal sealed record GrowthSteps

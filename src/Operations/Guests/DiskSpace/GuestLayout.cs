@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Automation.DiskSpace;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A file system as the guest's kernel reports it.</summary>
 internal sealed record MountedFileSystem(string Type, bool IsWritable, long Bytes);

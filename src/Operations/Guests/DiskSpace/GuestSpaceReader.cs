@@ -1,13 +1,11 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.DiskSpace;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A folder with everything below it. The guest chooses the path.</summary>
 public sealed record FolderSize(string Path, [Unit(UnitKind.Bytes)] long SizeBytes);

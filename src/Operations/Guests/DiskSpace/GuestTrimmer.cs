@@ -1,18 +1,11 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Provisioning;
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
-namespace Jarvis.Server.Automation.DiskSpace;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A guest with a disk on a thin storage. <c>Obstacle</c> says why it cannot be trimmed, or is null.</summary>
 internal sealed record TrimCandidate(GuestView Guest, string? Obstacle, CauseCode? Cause = null);

@@ -1,13 +1,11 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
 
-namespace Jarvis.Server.Automation.DiskSpace;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The tool that shows what fills a node's root file system.</summary>
 [RequiresIntegration(Integration.Ssh)]

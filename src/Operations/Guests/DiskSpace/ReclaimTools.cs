@@ -1,14 +1,11 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.DiskSpace;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>How much less the storage uses than before. Null if that could not be read.</summary>
 public sealed record ReclaimReport([Unit(UnitKind.Bytes)] long? FreedBytes);

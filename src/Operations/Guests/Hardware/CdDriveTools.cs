@@ -1,10 +1,9 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Hardware;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Tools that insert and eject a VM's ISO images.</summary>
 internal sealed class CdDriveTools(DeviceChangeRunner runner)

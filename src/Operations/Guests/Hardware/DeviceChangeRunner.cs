@@ -1,11 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.ContainerAccess;
-using Jarvis.Server.Operations.Placement;
-using Jarvis.Server.Operations.Provisioning;
 
-namespace Jarvis.Server.Operations.Hardware;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Sends a change of a guest's devices to Proxmox, and reads it back.</summary>
 internal sealed class DeviceChangeRunner(

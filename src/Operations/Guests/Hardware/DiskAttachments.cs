@@ -1,9 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Hardware;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>
 /// Works out how to detach a disk and attach it again. Proxmox has one request for removing a setting: it turns a disk

@@ -1,10 +1,9 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Hardware;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Tools that change, detach and attach a guest's disks. None of them deletes data.</summary>
 internal sealed class DiskTools(DeviceChangeRunner runner)

@@ -1,11 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Placement;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
-namespace Jarvis.Server.Operations.Hardware;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>An unlocked guest and its configuration, which includes the pending changes.</summary>
 internal sealed record EditedGuest(GuestHandle Handle, GuestConfig Config, bool IsRunning)

@@ -1,11 +1,11 @@
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Hardware;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The features to turn on or off. Null leaves a feature as it is.</summary>
 internal sealed record ContainerFeatures(bool? Nesting, bool? Keyctl, bool? Fuse, bool? Mknod, bool? Nfs, bool? Cifs);

@@ -1,9 +1,8 @@
 using System.ComponentModel;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Hardware;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A VM's firmware: SeaBIOS or OVMF.</summary>
 public enum FirmwareType

@@ -1,16 +1,12 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Tools;
 using MoveDiskRequest = Jarvis.Proxmox.MoveDiskRequest;
 
-namespace Jarvis.Server.Operations.Hardware;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The tool that moves a disk to another storage.</summary>
 internal sealed class MoveDiskTools(

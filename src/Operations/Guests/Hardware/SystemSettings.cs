@@ -1,10 +1,10 @@
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Hardware;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The arguments of <c>update_guest</c> for a VM's virtual hardware and a guest's start order. Null leaves a setting as it is.</summary>
 internal sealed partial record SystemSettings(
@@ -49,7 +49,7 @@ internal sealed partial record SystemSettings(
         RequireOneOf(OsType, OsTypes, "OS type", "os_type");
         RequireOneOf(ScsiController, ScsiControllers, "SCSI controller", "scsi_controller");
         await RequireCpuTypeAsync(guest, cancellationToken);
-        return [.. GetWarnings(guest), .. BootOrder is null ? [] : Hardware.BootOrder.Check(guest, BootOrder)];
+        return [.. GetWarnings(guest), .. BootOrder is null ? [] : Guests.BootOrder.Check(guest, BootOrder)];
     }
 
     private static void RequireOneOf(string? value, string[] allowed, string label, string argument)

@@ -1,11 +1,9 @@
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Operations.Power;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>
 /// Makes a step of a scheduled run wait for a Proxmox lock that was taken after the run had started. Other callers

@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Networks;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Operations.Addresses;
 
-namespace Jarvis.Server.Operations.Power;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Changes the power state of one VM or container, waits for the task and reads the state back.</summary>
 internal sealed class GuestPowerService(ProxmoxTaskRunner taskRunner, AddressOwnerFinder owners)

@@ -1,10 +1,9 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Works through the guests of a plan, one at a time. A failure of one guest does not stop the others.</summary>
 internal sealed class GuestSequence(TargetResolver resolver, GuestSnapshotLock snapshotLock, GuestLockWaiter lockWaiter)

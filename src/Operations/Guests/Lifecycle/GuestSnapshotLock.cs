@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Jarvis.Server.Automation.Schedules;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>
 /// A lock per guest that scheduled snapshots and snapshot expiry wait for. An update holds it while it may still roll

@@ -1,9 +1,8 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.Power;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Stops a guest without a shutdown. A running shutdown or reboot task holds the lock that the stop needs.</summary>
 internal static class HardStop

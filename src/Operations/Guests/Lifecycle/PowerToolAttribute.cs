@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Operations.Power;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Declares a tool that changes the power state of one guest, with the settings that all of them share.</summary>
 [AttributeUsage(AttributeTargets.Method)]

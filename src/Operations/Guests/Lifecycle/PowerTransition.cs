@@ -1,12 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
-using LiveGuestStatus = Jarvis.Proxmox.Wire.LiveGuestStatus;
 
-namespace Jarvis.Server.Operations.Power;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>
 /// A change of a guest's power state: the state that it requires, the state that it produces, and its plan texts.

@@ -1,17 +1,13 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
+using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
-using TaskNames = Jarvis.Server.Clusters.State.TaskNames;
-using Upid = Jarvis.Proxmox.Upid;
 
-namespace Jarvis.Server.Operations.Power;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The tool that removes a stale lock left by an interrupted task.</summary>
 internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner, NodeShellService shellService)

@@ -1,16 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Placement;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Checks and runs guest migrations.</summary>
 internal sealed class GuestMigrator(

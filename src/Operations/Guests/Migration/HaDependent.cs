@@ -1,8 +1,8 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A guest that HA migrates along with another because of a positive resource affinity rule.</summary>
 internal sealed record HaDependent(int Vmid, string Name, bool Restarts)

@@ -1,10 +1,9 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Interprets the HA manager's status and the options of its scheduler.</summary>
 internal static class HaManagerState

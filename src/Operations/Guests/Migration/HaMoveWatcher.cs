@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Follows the migrations that the HA manager runs, for which Jarvis has no task to wait for.</summary>
 internal sealed class HaMoveWatcher(ProxmoxTaskRunner taskRunner, TimeProvider time)

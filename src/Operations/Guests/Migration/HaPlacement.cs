@@ -1,7 +1,7 @@
 using System.Globalization;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The nodes that an HA group or a node affinity rule assigns to a resource.</summary>
 /// <param name="Source">The group or rule, as shown to users.</param>

@@ -2,14 +2,13 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Networks;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Operations.Addresses;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Tools that migrate and clone guests.</summary>
 internal sealed class MigrateAndCloneTools(

@@ -1,8 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Describes the migrations of a plan together: their downtime, their duration and what they leave free.</summary>
 internal static class MigrationPlanText

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The parts of a message such as "Cannot migrate web (100) to pve2: scsi1 needs storage tank."</summary>
 /// <param name="Guest">The guest's display name.</param>

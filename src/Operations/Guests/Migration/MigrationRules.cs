@@ -1,16 +1,10 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Placement;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
-using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A volume that a migration copies to the target node.</summary>
 internal sealed record LocalVolume(GuestVolume Volume, StorageView Storage);
@@ -29,7 +23,7 @@ internal static class MigrationRules
         GuestHandle handle,
         string target,
         StorageView? targetStorage,
-        Jarvis.Proxmox.Wire.LiveGuestStatus status,
+        LiveGuestStatus status,
         SnapshotDeletionPolicy policy,
         NodeFactsReader nodes,
         CancellationToken cancellationToken

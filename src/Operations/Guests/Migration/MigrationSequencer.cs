@@ -1,10 +1,8 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Placement;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The migrations of one run to or from a node, and their results so far.</summary>
 internal sealed class MigrationBatch(LiveCluster cluster, string node, SnapshotDeletionPolicy policy, ToolRun run)

@@ -1,9 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>
 /// A migration that has passed its checks. <c>Warnings</c> are those of this guest alone, to which

@@ -1,12 +1,9 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Placement;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Guests that need a new node, in the order in which they choose.</summary>
 internal sealed record AssignmentRequest(

@@ -1,8 +1,7 @@
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The memory and the space that the target nodes have left while guests are assigned to them.</summary>
 internal sealed class TargetCapacity(IReadOnlyDictionary<string, MemoryHeadroom> headroom)

@@ -1,12 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Placement;
-using Jarvis.Server.Operations.Provisioning;
-using LiveGuestStatus = Jarvis.Proxmox.Wire.LiveGuestStatus;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The result of <see cref="TargetNodeRules"/>. <c>CannotStart</c> is possible only where nothing has to start now.</summary>
 internal sealed record TargetNodeCheck(IReadOnlyList<PlanWarning> Warnings, bool CannotStart);

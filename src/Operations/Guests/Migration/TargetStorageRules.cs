@@ -1,9 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Checks the storage that takes a migrating guest's local disks. Disks on shared storage stay where they are.</summary>
 internal static class TargetStorageRules

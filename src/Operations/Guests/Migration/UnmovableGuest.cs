@@ -1,7 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.Migration;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A guest that cannot migrate, and why.</summary>
 internal sealed record UnmovableGuest(GuestView Guest, string Reason, CauseCode? Cause = null)

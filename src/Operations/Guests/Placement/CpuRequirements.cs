@@ -1,6 +1,7 @@
-using static Jarvis.Server.Operations.Placement.UnmetRequirement;
+using Jarvis.Operations.Planning;
+using static Jarvis.Operations.Guests.UnmetRequirement;
 
-namespace Jarvis.Server.Operations.Placement;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The rules of <see cref="GuestRequirements"/> for a VM's CPU. A container gets the CPUs that its node has.</summary>
 internal static class CpuRequirements

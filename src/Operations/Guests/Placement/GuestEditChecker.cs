@@ -1,6 +1,7 @@
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Operations.Placement;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Checks an edit against the guest's other settings and against its node.</summary>
 internal static class GuestEditChecker

@@ -1,7 +1,7 @@
-using Jarvis.Server.Operations.Hardware;
-using static Jarvis.Server.Operations.Placement.UnmetRequirement;
+using Jarvis.Operations.Planning;
+using static Jarvis.Operations.Guests.UnmetRequirement;
 
-namespace Jarvis.Server.Operations.Placement;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>
 /// Answers whether a guest can start on a node, by the start code of Proxmox. Free memory, and whether a local disk gets

@@ -1,6 +1,7 @@
-using Jarvis.Server.Clusters.Rules;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 
-namespace Jarvis.Server.Operations.Placement;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The rules of <see cref="GuestRequirements"/> for what the API does not report, and is therefore always unknown.</summary>
 internal static class HostRequirements

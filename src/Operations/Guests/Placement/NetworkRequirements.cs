@@ -1,8 +1,9 @@
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using static Jarvis.Server.Operations.Placement.UnmetRequirement;
+using static Jarvis.Operations.Guests.UnmetRequirement;
 
-namespace Jarvis.Server.Operations.Placement;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The rules of <see cref="GuestRequirements"/> for network interfaces, which no migration in Proxmox checks.</summary>
 internal static class NetworkRequirements

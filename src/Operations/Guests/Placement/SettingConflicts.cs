@@ -1,9 +1,10 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Placement;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The settings that Proxmox stores without an error, although another one overrides or contradicts them at the next start.</summary>
 internal static class SettingConflicts

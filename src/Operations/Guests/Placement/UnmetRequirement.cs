@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Operations.Placement;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>What a guest can need of its node.</summary>
 internal enum Requirement

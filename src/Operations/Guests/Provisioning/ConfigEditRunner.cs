@@ -1,9 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>
 /// Sends an edit of a guest's configuration. Proxmox saves an edit as pending before it applies it, so a failed edit

@@ -1,10 +1,10 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Compares a guest's configuration with the settings that were sent. Details name only keys, never values.</summary>
 internal static class ConfigReadBacks

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>How a clone or a restored guest will differ from its source.</summary>
 internal sealed record CopyEdits

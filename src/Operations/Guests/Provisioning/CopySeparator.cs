@@ -1,10 +1,10 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A copy that a run has requested, and its edits.</summary>
 internal sealed record PendingCopy(string Cluster, string Node, ApiGuestType Type, int Vmid, CopyEdits Edits);
@@ -27,7 +27,7 @@ internal sealed class CopySeparator(NewGuestFinisher finisher, EventLog events)
 
     /// <summary>Applies the edits, and then starts the guest if that is requested.</summary>
     /// <returns>How to connect the guest, or null if nothing was disconnected.</returns>
-    /// <exception cref="Clusters.Actions.TaskFailedException">A step failed, and the guest was not started.</exception>
+    /// <exception cref="TaskFailedException">A step failed, and the guest was not started.</exception>
     public async Task<string?> FinishAsync(
         NewGuest guest,
         CopyEdits edits,

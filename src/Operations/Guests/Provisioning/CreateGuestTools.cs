@@ -1,14 +1,12 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Networks;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Addresses;
-using Jarvis.Server.Operations.Provisioning.OperatingSystems;
-using Jarvis.Server.Platform.References;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Tools that create guests from a container template, an ISO image or a cloud image.</summary>
 internal sealed class CreateGuestTools(

@@ -1,16 +1,11 @@
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.ContainerAccess;
-using Jarvis.Server.Operations.Hardware;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Tools;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
-using StorageView = Jarvis.Server.Clusters.State.StorageView;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A change to one device: the parameters for Proxmox, and the plan that describes them.</summary>
 internal sealed record DeviceChange(string Device, IReadOnlyDictionary<string, string> Settings, Plan Plan)

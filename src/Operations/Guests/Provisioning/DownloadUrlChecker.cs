@@ -1,10 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
+using Jarvis.Platform.WebAccess;
 using Jarvis.Safety;
-using Jarvis.Server.WebAccess;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Applies the egress policy to a URL that a node will download.</summary>
 internal sealed class DownloadUrlChecker(IOptions<EgressOptions> options, HostResolver hostResolver, TimeProvider time)

@@ -1,16 +1,11 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Networks;
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Addresses;
-using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Operations.Placement;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
-using StorageView = Jarvis.Server.Clusters.State.StorageView;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The options of a clone. Null values select the next free VMID, and the source's node and storages.</summary>
 internal sealed record CloneOptions(string Name, VmId? NewVmid, NodeName? TargetNode, bool? Full, StorageId? Storage)

@@ -1,15 +1,13 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Operations.Hardware;
-using Jarvis.Server.Platform.Tools;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
-using ResourceRef = Jarvis.Server.Clusters.State.ResourceRef;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Tools that change a fixed set of guest settings and resize disks.</summary>
 internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resizer, ConfigEditRunner edits)

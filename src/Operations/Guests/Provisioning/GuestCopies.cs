@@ -1,10 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Networks;
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Addresses;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The edits of a copy, and the rows and warnings that show them in a plan.</summary>
 internal sealed record CopyPlan(CopyEdits Edits, IReadOnlyList<Change> Changes, IReadOnlyList<PlanWarning> Warnings);

@@ -1,13 +1,12 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Networks;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Addresses;
-using Jarvis.Server.Operations.Hardware;
-using Jarvis.Server.Operations.Placement;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Tools that add disks to a guest and change its network interfaces.</summary>
 internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFinder owners)

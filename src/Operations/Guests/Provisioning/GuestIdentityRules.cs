@@ -1,8 +1,9 @@
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Validates the name, VMID and tags of a guest.</summary>
 internal static partial class GuestIdentityRules

@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The account of a new guest: root in a container, or the cloud-init user of a VM.</summary>
 internal sealed partial record GuestLogin(string? User, SecretText? Password, IReadOnlyList<string>? SshPublicKeys)

@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Checks a guest's new memory size against its node, which Proxmox does not.</summary>
 internal static class GuestMemory

@@ -1,9 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Operations.Provisioning.OperatingSystems;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
-using StorageView = Jarvis.Server.Clusters.State.StorageView;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The file that a guest is created from.</summary>
 /// <param name="Volume">Its volume ID.</param>

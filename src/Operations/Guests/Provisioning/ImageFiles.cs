@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The content type of a downloaded image.</summary>
 public enum ImageContent

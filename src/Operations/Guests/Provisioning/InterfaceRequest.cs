@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>An interface's <c>netN</c> value, and a VM's <c>ipconfigN</c> value.</summary>
 internal sealed record InterfaceState(string Value, string? IpConfig);

@@ -1,9 +1,8 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Separates a clone or a restored guest from its original, if its run has ended before its task.</summary>
 internal sealed class InterruptedCopyFinisher(

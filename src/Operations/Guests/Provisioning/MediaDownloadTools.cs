@@ -1,12 +1,12 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Tools that make a node download container templates, ISO images and cloud images to a storage.</summary>
 internal sealed class MediaDownloadTools(

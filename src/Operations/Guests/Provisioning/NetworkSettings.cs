@@ -2,11 +2,11 @@ using System.Buffers.Binary;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Operations.Placement;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The requested settings of a network interface. Null values are left as they are.</summary>
 /// <param name="Bridge">A bridge or SDN vnet.</param>

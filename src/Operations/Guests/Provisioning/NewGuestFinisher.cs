@@ -1,12 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Platform.Formatting;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
-using LiveCluster = Jarvis.Server.Clusters.State.LiveCluster;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A guest that was just created, and the steps that remain.</summary>
 internal sealed record NewGuest(LiveCluster Cluster, ProxmoxClient Client, string Node, ApiGuestType Type, int Vmid)

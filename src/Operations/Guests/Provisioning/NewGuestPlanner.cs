@@ -1,16 +1,11 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Networks;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Addresses;
-using Jarvis.Server.Operations.Placement;
-using Jarvis.Server.Operations.Provisioning.OperatingSystems;
-using Jarvis.Server.Platform.Formatting;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A guest that can be created, with the parameters of its create request and the plan that describes them.</summary>
 internal sealed record PreparedGuest(

@@ -1,16 +1,13 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Hardware;
-using Jarvis.Server.Platform.Formatting;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A setting of <c>update_guest</c>, named like its argument.</summary>
 public enum GuestSetting

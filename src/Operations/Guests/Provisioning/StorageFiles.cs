@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Checks the destination of a download or an upload.</summary>
 internal static class StorageFiles

@@ -1,18 +1,14 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Networks;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Addresses;
-using Jarvis.Server.Operations.Placement;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.References;
-using Jarvis.Server.Platform.Tools;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
-namespace Jarvis.Server.Operations.Provisioning;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The tool that clones a VM template and customizes the clone.</summary>
 internal sealed class VmTemplateTools(

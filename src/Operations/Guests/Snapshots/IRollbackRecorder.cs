@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Operations.Snapshots;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Keeps the history of guest updates in step with the rollbacks that users request.</summary>
 internal interface IRollbackRecorder

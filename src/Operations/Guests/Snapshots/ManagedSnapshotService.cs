@@ -1,10 +1,10 @@
 using System.Data.Common;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Snapshots;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The restore points of a guest that are due for deletion, and those of which only the record is left.</summary>
 internal sealed record RestorePointReview(List<ManagedSnapshotEntity> Expired, List<ManagedSnapshotEntity> Gone);

@@ -1,10 +1,10 @@
 using System.Data.Common;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Operations.Snapshots;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Records the snapshots that Jarvis created. Retention never deletes a snapshot without a record.</summary>
 internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuestData

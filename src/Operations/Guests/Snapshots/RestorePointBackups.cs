@@ -1,9 +1,8 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.Snapshots;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>A backup of a guest, and a node that can reach it.</summary>
 internal sealed record LocatedBackup(string Node, string Storage, string Volume, string? Notes);

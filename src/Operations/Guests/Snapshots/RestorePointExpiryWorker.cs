@@ -1,18 +1,12 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Workers;
 
-namespace Jarvis.Server.Automation.RestorePoints;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Asks the gate to delete the restore points that have expired, and notices those that a user has deleted.</summary>
 internal sealed class RestorePointExpiryWorker(

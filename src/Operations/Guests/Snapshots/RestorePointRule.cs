@@ -1,7 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Snapshots;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>How the change after a restore point has ended. The numbers are stored.</summary>
 internal enum ChangeOutcome

@@ -1,12 +1,9 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Automation.RestorePoints;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>
 /// The tool through which restore points expire. It needs no approval of its own, because it deletes only what the

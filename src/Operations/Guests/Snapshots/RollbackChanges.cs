@@ -1,10 +1,9 @@
 using System.Collections.Frozen;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
 
-namespace Jarvis.Server.Operations.Snapshots;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>What a rollback changes besides the data: Proxmox also replaces the guest's configuration with the snapshot's.</summary>
 internal sealed record RollbackChanges(IReadOnlyList<Change> Rows, IReadOnlyList<PlanWarning> Warnings)

@@ -1,9 +1,8 @@
 using System.Data.Common;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.Snapshots;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Creates a snapshot before a guest is changed, so that the change can be rolled back.</summary>
 internal sealed partial class SafetySnapshotService(

@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
 
-namespace Jarvis.Server.Operations.Snapshots;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Creates a snapshot of one guest, waits for the task and reads the snapshot back.</summary>
 internal sealed class SnapshotCreator(ProxmoxTaskRunner taskRunner)

@@ -1,10 +1,9 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
 
-namespace Jarvis.Server.Operations.Snapshots;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Refuses the snapshots and rollbacks that Proxmox would refuse.</summary>
 internal static class SnapshotRules
@@ -23,7 +22,7 @@ internal static class SnapshotRules
     ];
 
     /// <summary>Whether every volume on the storage can have snapshots. True if its type is not known.</summary>
-    public static bool HasNativeSnapshots(Clusters.State.StorageView storage) =>
+    public static bool HasNativeSnapshots(StorageView storage) =>
         !TypesWithoutSnapshots.Contains(storage.Type);
 
     /// <summary>Explains why a guest's disks cannot have snapshots; null if they can.</summary>

@@ -1,15 +1,13 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Networks;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Addresses;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 using Snapshot = Jarvis.Proxmox.Wire.Snapshot;
 
-namespace Jarvis.Server.Operations.Snapshots;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Tools that create, roll back and delete guest snapshots.</summary>
 internal sealed class SnapshotTools(

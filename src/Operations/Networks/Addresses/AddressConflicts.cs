@@ -1,7 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Addresses;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>A guest or node that has an address.</summary>
 /// <param name="Name">For the caller. It names nothing outside the caller's scope.</param>

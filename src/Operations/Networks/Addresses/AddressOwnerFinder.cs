@@ -1,13 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 
-namespace Jarvis.Server.Operations.Addresses;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>
 /// Finds the nodes and guests that already have an address which a plan assigns. Several clusters often share one LAN,

@@ -1,16 +1,11 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Operations.Addresses;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>A machine that has one of the addresses that were searched for.</summary>
 internal sealed record AddressHolding(AddressOwner Owner, AddressUse Use, NetworkSegment Segment);

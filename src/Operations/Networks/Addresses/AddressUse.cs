@@ -1,12 +1,10 @@
 using System.Net;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.NodeNetworks;
-using Jarvis.Server.Operations.Placement;
 using PhysicalAddress = System.Net.NetworkInformation.PhysicalAddress;
 
-namespace Jarvis.Server.Operations.Addresses;
+namespace Jarvis.Operations.Networks;
 
 /// <summary>An IP or MAC address on an interface of a guest or node.</summary>
 /// <param name="Address">In its canonical spelling.</param>

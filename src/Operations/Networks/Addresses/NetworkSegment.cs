@@ -1,9 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.NodeNetworks;
-using Jarvis.Server.Operations.Placement;
 
-namespace Jarvis.Server.Operations.Addresses;
+namespace Jarvis.Operations.Networks;
 
 internal enum SegmentMatch
 {

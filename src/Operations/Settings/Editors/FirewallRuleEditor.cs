@@ -1,10 +1,9 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Settings;
 
-namespace Jarvis.Server.Operations.Settings.Editors;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Edits a list of firewall rules. A rule has no ID but its position, so the whole list is compared.</summary>
 internal sealed class FirewallRuleEditor : SettingEditor

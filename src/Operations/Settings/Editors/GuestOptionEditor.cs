@@ -1,11 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Pickers;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Operations.Hardware;
-using Jarvis.Server.Operations.Pickers;
-using Jarvis.Server.Operations.Provisioning;
 
-namespace Jarvis.Server.Operations.Settings.Editors;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Edits a guest's options with the checks and the cleanup of the other tools that change its configuration.</summary>
 internal sealed class GuestOptionEditor(ConfigEditRunner edits) : SettingEditor

@@ -1,12 +1,11 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Pickers;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Operations.Pickers;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.References;
 
-namespace Jarvis.Server.Operations.Settings.Editors;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Edits a pool. A request lists only the members that join it or, with <c>delete</c>, leave it.</summary>
 internal sealed class PoolEditor(ReferenceService references) : SettingEditor

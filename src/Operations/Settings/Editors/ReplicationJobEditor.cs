@@ -1,10 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Pickers;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Operations.Pickers;
 
-namespace Jarvis.Server.Operations.Settings.Editors;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>Removes a replication job. Proxmox only marks it, and removes it with its replica at its next run.</summary>
 internal sealed class ReplicationJobEditor : SettingEditor

@@ -1,10 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Pickers;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Operations.Pickers;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Settings.Editors;
+namespace Jarvis.Operations.Settings;
 
 /// <summary>
 /// Reads, writes and reverses an object of Proxmox's configuration, as its row of the table describes it. A subclass handles

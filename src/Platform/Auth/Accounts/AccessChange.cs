@@ -1,7 +1,7 @@
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// A change of an account's role or scope. What the account has created keeps only the access that the account has both

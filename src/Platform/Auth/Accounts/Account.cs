@@ -1,6 +1,6 @@
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// The role of an account. Each role includes the roles before it. A device can only use the voice assistant.

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Runs every <see cref="IAccountData"/> for the name of an account that is deleted, added or changed.</summary>
 public sealed class AccountDataCleaner(IServiceProvider services)

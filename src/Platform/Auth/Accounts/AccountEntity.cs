@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>A user account.</summary>
 internal sealed class AccountEntity

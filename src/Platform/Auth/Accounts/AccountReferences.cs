@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.References;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The scopes of users. Those of single sign-on accounts follow their group mappings.</summary>
 internal sealed class AccountReferences(AccountStore store, UserService users)

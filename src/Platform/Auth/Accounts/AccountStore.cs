@@ -1,11 +1,9 @@
 using System.Data.Common;
-using Jarvis.Server.Auth.Credentials;
-using Jarvis.Server.Auth.WallDisplays;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Stores accounts. Every method throws <see cref="DbException"/> while the database is unavailable.

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Reports whether users can sign in.</summary>
 internal sealed class AccountsHealthCheck(AccountStore store, SigningKey key) : IHealthCheck

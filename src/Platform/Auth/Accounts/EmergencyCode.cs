@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// A one-time sign-in code for the administrator while the database is unavailable and there is no password file.

@@ -1,7 +1,6 @@
-using Jarvis.Server.Auth.Sessions;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Slows down password guessing. Failures are counted per account and address, and per address, with a delay that

@@ -1,12 +1,9 @@
 using System.Data.Common;
 using System.Threading.RateLimiting;
-using Jarvis.Server.Auth.Credentials;
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.Identity;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Verifies passwords, and creates the administrator account from the password file.</summary>
 public sealed partial class PasswordAuthenticator(

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The result of verifying a username and password.</summary>
 public abstract record PasswordCheckResult

@@ -1,12 +1,10 @@
 using System.Data.Common;
-using Jarvis.Server.Auth.Credentials;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Resets a password from the command line, whether or not the server is running.</summary>
 internal static class PasswordReset

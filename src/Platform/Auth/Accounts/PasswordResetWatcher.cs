@@ -1,11 +1,7 @@
-using Jarvis.Server.Auth.Credentials;
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Ends the sessions of accounts whose password or second factors were reset from the command line.</summary>
 internal sealed partial class PasswordResetWatcher(

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The password on the first line of a file. Not a record, so that <c>ToString</c> does not print it.</summary>
 internal sealed class PasswordText

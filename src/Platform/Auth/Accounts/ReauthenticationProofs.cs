@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Single-use proofs of a fresh sign-in at the identity provider, which an account without a password sends in place of

@@ -1,7 +1,6 @@
-using Jarvis.Server.Auth.Sessions;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Verifies the password again before sensitive actions, so that they cannot be performed from an unattended browser.

@@ -1,7 +1,6 @@
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Restricts endpoints to users who have recently signed in or confirmed their identity.</summary>
 internal static class RecentAuthenticationFilter

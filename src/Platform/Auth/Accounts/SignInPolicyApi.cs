@@ -1,8 +1,8 @@
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The <c>/api/auth/sign-in-policy</c> endpoints, for administrators.</summary>
 internal static class SignInPolicyApi

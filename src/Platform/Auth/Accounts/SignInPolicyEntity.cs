@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The rule on recent sign-ins. The table has at most one row. Without it, the rule is on.</summary>
 internal sealed class SignInPolicyEntity

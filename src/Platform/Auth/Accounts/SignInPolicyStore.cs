@@ -1,7 +1,7 @@
 using System.Data.Common;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Stores the <see cref="SignInPolicy"/>. Every method throws <see cref="DbException"/> while the database is unavailable.

@@ -1,8 +1,6 @@
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Handles sign-in, re-authentication, password changes, token refresh and sign-out.</summary>
 public sealed partial class SignInService(

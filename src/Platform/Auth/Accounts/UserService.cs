@@ -1,13 +1,10 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Auth.Credentials;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Auth.WallDisplays;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.Identity;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Adds, updates and removes accounts. A changed account is signed out, and at least one administrator always remains.

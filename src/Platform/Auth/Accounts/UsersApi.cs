@@ -1,13 +1,10 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.References;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Auth.Accounts;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The <c>/api/users</c> endpoints: account management for administrators.</summary>
 internal static class UsersApi

@@ -3,7 +3,7 @@ using System.Text.Encodings.Web;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Auth.ApiKeys;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Marks an endpoint that accepts API keys. All other endpoints reject them.</summary>
 internal sealed class AllowApiKeysMetadata;

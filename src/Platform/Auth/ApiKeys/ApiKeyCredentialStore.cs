@@ -1,8 +1,7 @@
-using Jarvis.Server.Auth.Credentials;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Auth.ApiKeys;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The API keys of an account.</summary>
 internal sealed class ApiKeyCredentialStore() : CredentialStore(CredentialKinds.ApiKeys, "API key")

@@ -1,8 +1,7 @@
-using Jarvis.Server.Auth.Accounts;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Auth.ApiKeys;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>An API key. Only the hash of its secret is stored.</summary>
 internal sealed class ApiKeyEntity

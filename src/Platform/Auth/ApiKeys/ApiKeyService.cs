@@ -3,10 +3,9 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Auth.ApiKeys;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Manages API keys, with which programs act on behalf of a user. A secret is shown once and stored as a hash. The

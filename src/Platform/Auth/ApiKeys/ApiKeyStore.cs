@@ -1,8 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Auth.ApiKeys;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Stores API keys. Every method throws <see cref="DbException"/> while the database is unavailable.

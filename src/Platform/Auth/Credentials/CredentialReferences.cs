@@ -1,7 +1,6 @@
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.References;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.Credentials;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The owners of API keys, connected apps, wall links and chat links.</summary>
 internal sealed class CredentialReferences(AccountStore accounts) : IReferenceSource, IReferenceLookup

@@ -1,8 +1,6 @@
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.WallDisplays;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Auth.Credentials;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Revokes the credentials of an account whose password was replaced.</summary>
 public sealed class CredentialService(

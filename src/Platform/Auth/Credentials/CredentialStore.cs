@@ -1,8 +1,6 @@
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.Credentials;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The kinds of access that an account can create, and that outlive its sessions.</summary>
 [Flags]

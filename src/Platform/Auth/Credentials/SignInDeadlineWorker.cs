@@ -1,9 +1,7 @@
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Auth.Credentials;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Warns before <see cref="Account.GetSignInDueAt"/> suspends an account's credentials, and reports when it has.</summary>
 internal sealed class SignInDeadlineWorker(

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.SignalR;
 
-namespace Jarvis.Server.Auth.Hubs;
+namespace Jarvis.Platform.Auth;
 
 internal static class HubSessionsSetup
 {

@@ -1,11 +1,11 @@
 using System.Reflection;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Callers;
 using Microsoft.AspNetCore.SignalR;
 using AccessScope = Jarvis.Safety.AccessScope;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Auth.Hubs;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Runs hub code in the user's scope, and refuses users with a scope on undeclared methods.</summary>
 internal sealed class ScopeHubFilter : IHubFilter

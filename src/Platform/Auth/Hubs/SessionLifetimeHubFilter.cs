@@ -1,7 +1,6 @@
-using Jarvis.Server.Auth.Sessions;
 using Microsoft.AspNetCore.SignalR;
 
-namespace Jarvis.Server.Auth.Hubs;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Ties each connection to the session that opened it. The connection outlives access tokens and closes when the

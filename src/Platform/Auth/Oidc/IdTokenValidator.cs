@@ -4,7 +4,7 @@ using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 using Microsoft.IdentityModel.Tokens;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Validates the ID token of a token response, as in OpenID Connect Core, section 3.1.3.7.</summary>
 internal sealed class IdTokenValidator(TimeProvider time)

@@ -1,7 +1,6 @@
 using System.Globalization;
-using Jarvis.Server.Auth.Accounts;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Derives valid account names from the name that a provider reports.</summary>
 internal static class OidcAccountNames

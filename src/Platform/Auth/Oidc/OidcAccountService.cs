@@ -1,9 +1,7 @@
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Creates linked accounts and keeps their role and scope in line with the group mappings.</summary>
 internal sealed class OidcAccountService(

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Reads values from the JSON objects that a provider returns.</summary>
 internal static class OidcClaims

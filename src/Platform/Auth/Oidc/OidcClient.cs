@@ -2,11 +2,11 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 using Microsoft.IdentityModel.Protocols;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Sends the requests to the provider. Every failure is an <see cref="OidcException"/>.</summary>
 internal sealed class OidcClient(IHttpClientFactory clients)

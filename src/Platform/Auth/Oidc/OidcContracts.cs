@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Tells the sign-in page whether to offer single sign-on.</summary>
 /// <param name="Name">The provider's name, or null if single sign-on is off.</param>

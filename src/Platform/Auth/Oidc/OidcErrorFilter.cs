@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>An endpoint filter that turns a failed step of a flow into a problem response.</summary>
 internal static partial class OidcErrorFilter

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>A failed step of a flow. The message contains no token or secret, so it can be shown and logged.</summary>
 internal sealed class OidcException(ApiError error) : Exception(error.Detail)

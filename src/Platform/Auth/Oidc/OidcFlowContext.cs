@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 internal enum OidcPurpose
 {

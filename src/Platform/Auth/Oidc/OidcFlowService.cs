@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Runs the authorization code flow with PKCE. It creates no account or session.</summary>
 internal sealed class OidcFlowService(

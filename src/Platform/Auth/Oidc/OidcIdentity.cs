@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>A user whom the provider has authenticated.</summary>
 /// <param name="Issuer">The provider's issuer URL.</param>

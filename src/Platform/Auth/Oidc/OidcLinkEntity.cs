@@ -1,8 +1,7 @@
-using Jarvis.Server.Auth.Accounts;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Links an account to a user at a provider.</summary>
 internal sealed class OidcLinkEntity

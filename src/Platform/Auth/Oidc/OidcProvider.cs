@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The stored provider.</summary>
 /// <param name="Settings">The settings.</param>

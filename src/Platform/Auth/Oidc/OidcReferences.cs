@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.References;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The scopes of the group mappings. They stay, because without one a later, wider mapping could apply.</summary>
 internal sealed class OidcReferences(OidcStore store) : IReferenceSource<OidcSettingsRequest>

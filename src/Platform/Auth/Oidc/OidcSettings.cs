@@ -1,9 +1,8 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The OpenID Connect provider and its group mappings, without the client secret.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]

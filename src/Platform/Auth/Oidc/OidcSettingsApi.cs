@@ -1,14 +1,9 @@
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.References;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The <c>/api/oidc</c> endpoints: administrators set up and test the provider.</summary>
 internal static class OidcSettingsApi

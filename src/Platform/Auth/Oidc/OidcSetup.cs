@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Registers single sign-on. It uses the protocol library instead of ASP.NET Core's OpenID Connect handler, which needs

@@ -4,7 +4,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Creates and verifies the state, nonce and PKCE verifier of a flow. They are derived from the signing key, so

@@ -1,10 +1,9 @@
 using System.Data.Common;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Stores the provider and the account links. Every method throws <see cref="DbException"/> while the database is

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using PlainText = Jarvis.Safety.PlainText;
 
-namespace Jarvis.Server.Auth.Oidc;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The response of the token endpoint. Providers differ in the status and the error code that they use.</summary>
 /// <param name="Status">The HTTP status.</param>

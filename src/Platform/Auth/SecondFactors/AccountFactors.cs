@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The stored second factors of one account.</summary>
 internal sealed record AccountFactors(SecondFactorEntity Row, IReadOnlyList<PasskeyEntity> Passkeys)

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Holds the server's half of enrollments and passkey prompts in memory. An entry is bound to a user, a session and a

@@ -1,7 +1,6 @@
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Records outside the database that the administrator has a second factor. Otherwise the password alone would be

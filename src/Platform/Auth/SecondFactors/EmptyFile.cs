@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Creates files whose only content is their name.</summary>
 internal static class EmptyFile

@@ -1,8 +1,6 @@
 using System.Data.Common;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Restricts a session to enrollment while its role requires a second factor and the account has none.</summary>
 /// <remarks>

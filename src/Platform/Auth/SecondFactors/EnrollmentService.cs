@@ -1,10 +1,8 @@
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Secrets;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Adds and removes the signed-in user's second factors. The caller verifies the password first.</summary>
 internal sealed class EnrollmentService(

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Ends access that a lost phone still has after the second factors of its account were reset.</summary>
 internal interface IFactorResetHandler

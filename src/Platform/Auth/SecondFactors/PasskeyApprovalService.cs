@@ -1,9 +1,9 @@
 using System.Data.Common;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Verifies a passkey in place of the approval passphrase. A challenge is valid once, in one session, for one approval

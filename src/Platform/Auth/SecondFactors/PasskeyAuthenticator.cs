@@ -1,6 +1,6 @@
 using System.Data.Common;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Prompts for an existing passkey and verifies the response. Each challenge works once.</summary>
 public sealed partial class PasskeyAuthenticator(

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Creates and verifies WebAuthn messages for one account, with ASP.NET Core Identity.</summary>
 internal sealed class PasskeyCeremony : IDisposable

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The public half of a WebAuthn credential.</summary>
 internal sealed class PasskeyEntity

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Identity;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Presents one account's passkeys to ASP.NET Core Identity's WebAuthn verifier, which only reads them.

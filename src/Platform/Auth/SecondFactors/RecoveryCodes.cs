@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Single-use codes that replace a lost factor. Each has 80 random bits, so a fast hash is enough.</summary>
 internal static class RecoveryCodes

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The address under which the browser reached the server. Passkeys are bound to its host name.</summary>
 /// <param name="Host">The lowercase host name, without a port.</param>

@@ -1,8 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Configuration;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The second factors of the signed-in user.</summary>
 /// <param name="Totp">Whether an authenticator app is set up.</param>

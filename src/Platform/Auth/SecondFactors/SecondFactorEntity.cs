@@ -1,8 +1,7 @@
-using Jarvis.Server.Auth.Accounts;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The authenticator app, recovery codes and WebAuthn user handle of an account.</summary>
 internal sealed class SecondFactorEntity

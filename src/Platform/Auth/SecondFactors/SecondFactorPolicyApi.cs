@@ -1,8 +1,7 @@
-using Jarvis.Server.Auth.Accounts;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The administrators' endpoints for second factors: the policy, and resetting an account's factors.</summary>
 internal static class SecondFactorPolicyApi

@@ -1,8 +1,7 @@
-using Jarvis.Server.Auth.Accounts;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The second-factor rules. The table has at most one row.</summary>
 internal sealed class SecondFactorPolicyEntity

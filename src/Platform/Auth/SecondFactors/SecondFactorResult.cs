@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The result of checking an account's second factor.</summary>
 public abstract record SecondFactorResult

@@ -1,11 +1,9 @@
 using System.Data.Common;
 using System.Security.Cryptography;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Stores second factors and their policy. Every method throws <see cref="DbException"/> while the database is

@@ -1,8 +1,7 @@
 using System.Data.Common;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Checks the second factor of a sign-in whose password is correct.</summary>
 public sealed partial class SecondFactorVerifier(

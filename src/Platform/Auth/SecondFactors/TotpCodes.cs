@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using OtpNet;
 
-namespace Jarvis.Server.Auth.SecondFactors;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Time-based one-time passwords (RFC 6238): HMAC-SHA-1, six digits, 30 seconds. Secrets are Base32.</summary>
 internal static class TotpCodes

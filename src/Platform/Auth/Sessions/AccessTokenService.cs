@@ -1,7 +1,7 @@
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
 
-namespace Jarvis.Server.Auth.Sessions;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Creates and validates access tokens: short-lived HS256 JWTs that are bound to a session.</summary>
 public sealed class AccessTokenService

@@ -1,7 +1,6 @@
-using Jarvis.Server.Auth.Accounts;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Auth.Sessions;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>A session that has not ended or expired.</summary>
 public sealed class ActiveSession : IDisposable

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Auth.Sessions;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// The two session cookies and the device cookie, all HttpOnly. Browsers send cookies to every port of a host, so the

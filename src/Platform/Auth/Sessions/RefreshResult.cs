@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Auth.Sessions;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The result of presenting a refresh token.</summary>
 public abstract record RefreshResult

@@ -1,10 +1,9 @@
 using System.Text.Encodings.Web;
-using Jarvis.Server.Auth.SecondFactors;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Auth.Sessions;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Authenticates a request as an active session by its bearer token, by the <c>jarvis_access_…</c> cookie under

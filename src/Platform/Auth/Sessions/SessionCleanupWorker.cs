@@ -1,9 +1,6 @@
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.WallDisplays;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Auth.Sessions;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>Creates the administrator account after startup, then periodically ends expired sessions.</summary>
 internal sealed class SessionCleanupWorker(

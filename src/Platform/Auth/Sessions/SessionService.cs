@@ -1,12 +1,11 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Security.Cryptography;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Options;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Auth.Sessions;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Keeps all active sessions in memory, backed by the database, and creates and verifies their tokens.

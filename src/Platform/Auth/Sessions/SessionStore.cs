@@ -1,10 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.WallDisplays;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Auth.Sessions;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Stores sessions. Every method throws <see cref="DbException"/> while the database is unavailable.

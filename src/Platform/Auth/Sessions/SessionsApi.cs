@@ -1,9 +1,8 @@
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Auth.Sessions;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The <c>/api/auth/sessions</c> endpoints: list and revoke sessions.</summary>
 internal static class SessionsApi

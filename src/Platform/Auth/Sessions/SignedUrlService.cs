@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Jarvis.Server.Auth.Sessions;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Creates signed URLs that allow reading one path without a token, for resources that a browser loads itself, such as

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Auth.Sessions;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// A session from sign-in to sign-out. It holds no tokens, only the values from which they are derived together with

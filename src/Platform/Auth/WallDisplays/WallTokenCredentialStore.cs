@@ -1,8 +1,7 @@
-using Jarvis.Server.Auth.Credentials;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Auth.WallDisplays;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The wall links of an account.</summary>
 internal sealed class WallTokenCredentialStore() : CredentialStore(CredentialKinds.WallLinks, "wall link")

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Auth.WallDisplays;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The token of a wall display. Only its hash is stored.</summary>
 internal sealed class WallTokenEntity

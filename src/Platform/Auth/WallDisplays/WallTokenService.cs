@@ -1,11 +1,9 @@
 using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Auth.WallDisplays;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Manages tokens for read-only wall displays. A token is shown once and stored as a hash. Removing it ends its

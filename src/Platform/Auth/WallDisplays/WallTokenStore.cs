@@ -1,9 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Auth.WallDisplays;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>
 /// Stores wall display tokens. Every method throws <see cref="DbException"/> while the database is unavailable.

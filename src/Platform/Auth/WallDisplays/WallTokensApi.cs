@@ -1,10 +1,9 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Configuration;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Auth.WallDisplays;
+namespace Jarvis.Platform.Auth;
 
 /// <summary>The <c>/api/wall</c> endpoints: wall display tokens, managed by administrators.</summary>
 internal static class WallTokensApi

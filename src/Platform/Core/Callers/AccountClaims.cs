@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Security.Claims;
 
-namespace Jarvis.Server.Platform.Callers;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The claims that distinguish a signed-in account from earlier accounts with the same name.</summary>
 internal static class AccountClaims

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Platform.Callers;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Declares that an endpoint, a hub or a hub method returns and changes nothing outside the caller's scope. A hub's

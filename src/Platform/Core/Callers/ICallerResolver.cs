@@ -1,7 +1,7 @@
 using System.Security.Claims;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Platform.Callers;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Maps authenticated principals to callers of the safety gate.</summary>
 internal interface ICallerResolver

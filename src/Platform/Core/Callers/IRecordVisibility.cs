@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Callers;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Applies the current caller's scope to events, alerts, incidents and recommendations.</summary>
 public interface IRecordVisibility

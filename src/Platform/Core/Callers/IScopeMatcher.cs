@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Platform.Callers;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Compares a scope with the clusters that the caller can see.</summary>
 public interface IScopeMatcher

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Callers;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Counts the concurrent uses of a shared resource, so that one user cannot occupy all of it.</summary>
 internal sealed class UserSlots(int maxPerUser, int maxTotal = int.MaxValue)

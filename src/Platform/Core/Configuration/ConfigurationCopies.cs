@@ -1,11 +1,4 @@
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Platform.Secrets;
-
-namespace Jarvis.Server.Platform.Configuration;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The files outside the data folder that a new machine needs to start with the same configuration.</summary>
 internal sealed class ConfigurationCopies(IConfiguration configuration, LoadedConfiguration? loaded = null)

@@ -1,9 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Platform.Configuration;
+namespace Jarvis.Platform.Core;
 
 /// <summary>A value from a configuration source. The origin is a file, or the name of the source.</summary>
 internal sealed record Setting(string Key, string Value, string Origin);

@@ -1,7 +1,6 @@
 using System.Collections;
-using Jarvis.Server.Platform.Hosting;
 
-namespace Jarvis.Server.Platform.Configuration;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The result of reading every configuration source.</summary>
 /// <param name="Values">The merged and normalized settings.</param>

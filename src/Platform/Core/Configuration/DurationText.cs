@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Configuration;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Parses durations with units, such as <c>30s</c>, <c>5 min</c> or <c>1h30m</c>.</summary>
 internal static partial class DurationText

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
 
-namespace Jarvis.Server.Platform.Configuration;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Describes a syntax error. The parser's own message can quote the rest of the file, which may hold a secret.</summary>
 internal static class JsonSyntaxError

@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Reflection;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Configuration;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Converts values as users type them into the form that the options binder reads.</summary>
 internal static partial class SettingValues

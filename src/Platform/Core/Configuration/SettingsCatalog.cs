@@ -1,7 +1,6 @@
 using System.Reflection;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Platform.Configuration;
+namespace Jarvis.Platform.Core;
 
 /// <summary>A key of an options class. In the pattern, <c>*</c> stands for the index of an entry such as a cluster.</summary>
 internal sealed record KnownSetting(string Pattern, PropertyInfo Property, bool IsList)

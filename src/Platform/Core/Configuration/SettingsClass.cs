@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
 using System.ComponentModel.DataAnnotations;
 using System.Reflection;
-using Jarvis.Server.Platform.Hosting;
 
-namespace Jarvis.Server.Platform.Configuration;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// A public options class and its configuration section. The section follows from the name: <c>AuthOptions</c> is

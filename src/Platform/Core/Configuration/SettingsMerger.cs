@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Platform.Configuration;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Merges configuration sources, later ones over earlier ones, and normalizes their values. Protections add up.</summary>
 internal sealed class SettingsMerger(SettingsCatalog catalog)

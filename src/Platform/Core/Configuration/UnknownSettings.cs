@@ -1,6 +1,4 @@
-using Jarvis.Server.Platform.Inputs;
-
-namespace Jarvis.Server.Platform.Configuration;
+namespace Jarvis.Platform.Core;
 
 /// <summary>A key or variable that has no effect.</summary>
 /// <param name="Message">Names the key and the setting that it probably means.</param>

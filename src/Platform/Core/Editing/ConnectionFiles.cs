@@ -1,10 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
 
-namespace Jarvis.Server.Platform.Editing;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Stores a connection that exists at most once, such as the search engine, in one encrypted file with its API key. The

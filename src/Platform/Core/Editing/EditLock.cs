@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 
-namespace Jarvis.Server.Platform.Editing;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Makes the changes to one feature's settings run one at a time, including their connection tests. Not reentrant.

@@ -1,8 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Secrets;
 
-namespace Jarvis.Server.Platform.Editing;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Decides which API key is saved with a connection.</summary>
 internal static class EnteredApiKey

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Editing;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The result of a real request to an external service. A failed test is returned as an error with its cause.</summary>
 /// <param name="Summary">What the service returned.</param>

@@ -1,6 +1,4 @@
-using Jarvis.Server.Platform.Persistence;
-
-namespace Jarvis.Server.Platform.Editing;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Changes secret files together with their settings in the database: set the secrets, save the settings, then commit.

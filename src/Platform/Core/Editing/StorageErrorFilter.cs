@@ -1,8 +1,6 @@
 using System.Data.Common;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Persistence;
 
-namespace Jarvis.Server.Platform.Editing;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Returns 503 with the cause when an endpoint cannot use the database or the secret files.</summary>
 /// <param name="subject">What the endpoints read or change, such as "the camera settings".</param>

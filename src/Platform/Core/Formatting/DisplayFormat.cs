@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Platform.Formatting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Formats numbers and lists for display.</summary>
 internal static class DisplayFormat

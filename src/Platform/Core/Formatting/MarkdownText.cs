@@ -3,7 +3,7 @@ using Markdig.Extensions.Tables;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
 
-namespace Jarvis.Server.Platform.Formatting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Converts Markdown for a channel that shows plain text. Markdig's own conversion omits list markers and the targets of links.

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Formatting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Formats a list of names for one line of text.</summary>
 internal static class NameList

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Platform.Formatting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Formats a count with a noun that has a regular plural.</summary>
 internal static class Plural

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Formatting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Formats commands that users paste into a shell.</summary>
 internal static class ShellWords

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Formatting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Shortens text without splitting a surrogate pair, such as an emoji.</summary>
 internal static class ShortText

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Platform.Formatting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Formats and parses sizes.</summary>
 internal static class Sizes

@@ -1,9 +1,8 @@
 using DiffPlex.Chunkers;
 using DiffPlex.DiffBuilder;
 using DiffPlex.DiffBuilder.Model;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Platform.Formatting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The line-by-line difference between two texts.</summary>
 /// <param name="Hunks">The changed lines, each group with up to three lines of context on either side.</param>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Formatting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Fills in a template such as <c>back up {guest}[ to {storage}]</c>.</summary>
 internal static partial class TextTemplate

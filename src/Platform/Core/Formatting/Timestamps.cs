@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Platform.Formatting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Formats points in time. Text is written with <see cref="Format"/> or <see cref="FormatExact"/>, and converted to the

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Hosting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Reads the scripts and tables that are embedded in the server.</summary>
 internal static class EmbeddedText

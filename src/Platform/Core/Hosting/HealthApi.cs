@@ -1,8 +1,7 @@
-using Jarvis.Server.Platform.Formatting;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Jarvis.Server.Platform.Hosting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// <c>/api/health</c>: liveness, readiness and, for signed-in users, the result of each check. Features add checks with

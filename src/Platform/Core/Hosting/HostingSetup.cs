@@ -1,19 +1,13 @@
 using System.Net.Sockets;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Telemetry;
-using Jarvis.Server.Platform.Tls;
-using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Configuration.CommandLine;
 using Microsoft.Extensions.Configuration.EnvironmentVariables;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Validation;
 
-namespace Jarvis.Server.Platform.Hosting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Sets up the infrastructure that all features share: configuration, listeners, error responses, security headers,

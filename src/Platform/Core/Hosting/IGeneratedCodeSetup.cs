@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Hosting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Registers the request validation and the API descriptions of one of the server's assemblies.</summary>
 internal interface IGeneratedCodeSetup

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Hosting;
+namespace Jarvis.Platform.Core;
 
 internal static class LifetimeExtensions
 {

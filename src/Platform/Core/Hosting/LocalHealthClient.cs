@@ -1,10 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Outbound;
 
-namespace Jarvis.Server.Platform.Hosting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Requests a health endpoint from the Jarvis server on this machine, over a new connection each time.</summary>
 internal static class LocalHealthClient

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Jarvis.Server.Platform.Hosting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Tunes the C library's allocator, which has no setting in <c>runtimeconfig.json</c>.</summary>
 internal static class NativeHeap

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Hosting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Replaces the console lifetime for a host that its owner starts and stops, so that the host handles no signals.</summary>
 internal sealed class PassiveLifetime : IHostLifetime

@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace Jarvis.Server.Platform.Hosting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The assemblies that the features are compiled into.</summary>
 internal static class ServerAssemblies

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Hosting.Systemd;
 
-namespace Jarvis.Server.Platform.Hosting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Reports the server's start and shutdown to the log and to systemd. Unlike the framework's lifetimes, it leaves signals

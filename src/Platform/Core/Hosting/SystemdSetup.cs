@@ -1,14 +1,12 @@
 using System.Globalization;
 using System.Net;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Workers;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.Extensions.Hosting.Systemd;
 using Microsoft.Extensions.Logging.Console;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Platform.Hosting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Readiness notification, the watchdog and journal priorities for a unit with <c>Type=notify</c>.</summary>
 internal static class SystemdSetup

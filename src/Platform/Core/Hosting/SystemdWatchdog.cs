@@ -1,9 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Hosting.Systemd;
 
-namespace Jarvis.Server.Platform.Hosting;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Sends systemd a keep-alive each time the server answers a request on its own port. A hung listener or a starved

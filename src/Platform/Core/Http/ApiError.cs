@@ -1,7 +1,7 @@
 using Jarvis.Safety;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// An API error: the HTTP status, a stable error code, a message with the cause and next step, and optional shell

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Compares the fields of a JSON body with those of its type, at any depth.</summary>
 internal static class BodyFields

@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using Microsoft.AspNetCore.ResponseCompression;
 
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Compresses the responses of the routes that ask for it, if the client accepts gzip.</summary>
 internal static class CompressionSetup

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// The path of every dashboard page that the server links to. <c>make gen</c> writes an example of each to

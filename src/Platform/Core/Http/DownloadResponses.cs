@@ -1,6 +1,6 @@
 using Microsoft.Net.Http.Headers;
 
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 internal static class DownloadResponses
 {

@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Registers the server's outgoing HTTP clients with <see cref="IHttpClientFactory"/>.</summary>
 internal static class HttpClientSetup

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Describes a nullable <see cref="JsonElement"/> with <c>anyOf</c>. The framework's <c>oneOf</c> rejects <c>null</c>,

@@ -1,16 +1,13 @@
 using System.Net;
 using System.Net.Security;
 using System.Text;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Platform.Tls;
-using Jarvis.Server.Platform.Workers;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.HttpOverrides;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Configures Kestrel. Loopback uses HTTP; network access requires HTTPS or a trusted reverse proxy.</summary>
 internal static class ListenerSetup

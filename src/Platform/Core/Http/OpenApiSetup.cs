@@ -1,9 +1,8 @@
-using Jarvis.Server.Platform.Hosting;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 using Scalar.AspNetCore;
 
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Serves the OpenAPI document at <c>/openapi/v1.json</c> and the API reference at <c>/docs</c>, without external

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Determines which properties of a type a request can omit, and which a response can omit.</summary>
 internal sealed class PropertySchemaTransformer : IOpenApiSchemaTransformer

@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Refuses a request because of its host name, origin or proxy, and logs the reason. Browsers hide the response to a

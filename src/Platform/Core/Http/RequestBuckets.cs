@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Threading.RateLimiting;
 
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// One token bucket per caller, refilled when it is used. <see cref="PartitionedRateLimiter"/> refills on a 100 ms

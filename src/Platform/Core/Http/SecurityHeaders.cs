@@ -1,8 +1,7 @@
 using System.Net;
-using Jarvis.Server.Platform.Tls;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Adds security headers to every response, and rejects cross-origin and DNS rebinding requests.</summary>
 internal static class SecurityHeaders

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Marks a route that only tests a part of a write, and so also takes the whole body of that write.</summary>
 internal sealed record SharedBody(Type WriteType);

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The location of the web app.</summary>
 public sealed class WebOptions

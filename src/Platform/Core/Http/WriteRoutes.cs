@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Http;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The writes of the REST API, which refuse unknown fields and honor an <c>Idempotency-Key</c>.</summary>
 internal static class WriteRoutes

@@ -2,7 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Inputs;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Parses a certificate's SHA-256 fingerprint as Proxmox, browsers and openssl print it.</summary>
 internal static partial class CertificateFingerprint

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Inputs;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Counts the edits that turn one string into another. Does not allocate for short strings.</summary>
 internal static class EditDistance

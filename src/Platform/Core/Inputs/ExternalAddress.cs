@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Jarvis.Server.Platform.Inputs;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Validates the addresses of external services that an administrator enters. Private addresses are allowed, because

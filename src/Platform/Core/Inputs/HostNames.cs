@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Inputs;
+namespace Jarvis.Platform.Core;
 
 internal static partial class HostNames
 {

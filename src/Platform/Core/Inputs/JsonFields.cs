@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Server.Platform.Inputs;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Reads optional fields of untrusted JSON. A value of the wrong type counts as missing.</summary>
 internal static class JsonFields

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Inputs;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Finds IPv4 addresses that .NET reads differently from a user: <c>10.0.0.010</c> is 10.0.0.8, and <c>10.1</c> is

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Inputs;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Removes the padding and quotes that come with a copied value.</summary>
 internal static class PastedText

@@ -3,7 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Inputs;
+namespace Jarvis.Platform.Core;
 
 /// <summary>A node's address, parsed from a host name, a browser's address bar or an API URL.</summary>
 /// <param name="Url">The scheme, host and port. Without a port, a bare host uses 8006 and a URL uses 443.</param>

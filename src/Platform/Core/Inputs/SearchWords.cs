@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Inputs;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Prepares names and search phrases for comparison word by word.</summary>
 internal static class SearchWords

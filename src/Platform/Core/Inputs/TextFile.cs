@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Jarvis.Server.Platform.Inputs;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Reads a small text file in UTF-8, or in the encoding that its byte order mark names.</summary>
 internal static class TextFile

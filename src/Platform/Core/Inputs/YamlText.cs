@@ -6,7 +6,7 @@ using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 using YamlScalar = YamlDotNet.Core.Events.Scalar;
 
-namespace Jarvis.Server.Platform.Inputs;
+namespace Jarvis.Platform.Core;
 
 internal sealed record YamlError(int Line, string Message);
 

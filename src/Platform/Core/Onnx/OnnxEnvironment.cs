@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Microsoft.ML.OnnxRuntime;
 
-namespace Jarvis.Server.Platform.Onnx;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Loads the native ONNX Runtime library with its telemetry disabled.</summary>
 internal static class OnnxEnvironment

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace Jarvis.Server.Platform.Outbound;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Marks a wait for another program or a dedicated thread. A stepped test clock stands still until the wait ends.

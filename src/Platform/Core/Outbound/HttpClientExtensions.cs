@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Outbound;
+namespace Jarvis.Platform.Core;
 
 internal static class HttpClientExtensions
 {

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Outbound;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// How the server connects to other programs and measures their timeouts. Tests replace the network and the clock here.

@@ -1,6 +1,4 @@
-using Jarvis.Server.Platform.Formatting;
-
-namespace Jarvis.Server.Platform.Outbound;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Reads a whole response within a timeout and a size limit.</summary>
 internal sealed class ResponseLimitHandler(OutboundTransport transport, TimeSpan duration, int maxBytes)

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Outbound;
+namespace Jarvis.Platform.Core;
 
 /// <summary>A token source that is canceled when its timeout elapses on the given clock, or with the linked token.</summary>
 internal sealed class TimeoutSource : CancellationTokenSource

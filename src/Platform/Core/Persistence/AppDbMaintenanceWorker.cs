@@ -1,6 +1,4 @@
-using Jarvis.Server.Platform.Workers;
-
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 internal sealed class AppDbMaintenanceWorker(AppDb db, WorkerSupervisor supervisor)
     : PeriodicWorker(supervisor, "database maintenance")

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The databases in the data folder, their keys, and the checks that tell a lost file from a new one.</summary>
 internal static class DataFiles

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The folder that contains all of the server's data. Only its owner can read it.</summary>
 public sealed class DataFolder(string path)

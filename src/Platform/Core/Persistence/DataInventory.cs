@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// The list of databases and keys that have been created in a data folder. A file is listed only after it is complete,

@@ -1,7 +1,7 @@
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Inspects and copies SQLite files that another process or connection may be writing.</summary>
 public static class DatabaseInspector

@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.Hosting;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Applies the table definitions of all features. EF Core's own search would load the libraries of features that are

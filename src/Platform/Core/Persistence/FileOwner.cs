@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The user and group of a file on Linux. .NET has no API for them.</summary>
 internal sealed record FileOwner(uint User, uint Group)

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>An entity that belongs to a user account.</summary>
 public interface IUserOwned

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>An entity that belongs to a cluster.</summary>
 internal interface IClusterOwned

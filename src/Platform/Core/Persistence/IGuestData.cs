@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>A guest whose data is described or deleted. It may no longer exist in Proxmox.</summary>
 internal sealed record GuestKey(string Cluster, int Vmid, string Name)

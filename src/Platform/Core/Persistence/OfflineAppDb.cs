@@ -1,7 +1,7 @@
 using System.Data.Common;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Gives commands access to <c>jarvis.db</c> without a server. Never migrates: only the server does, after a backup.

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// <see cref="Directory.Exists"/> and <see cref="File.Exists"/> also return false for a path in a folder that the user may

@@ -1,11 +1,10 @@
 using System.Text;
-using Jarvis.Server.Platform.Secrets;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Stores secrets that users entered in the dashboard: one encrypted file each in a subfolder of the data folder,
-/// readable only by the owner. Use <see cref="Editing.SecretChange"/> to change one together with the database.
+/// readable only by the owner. Use <see cref="SecretChange"/> to change one together with the database.
 /// </summary>
 internal abstract class SecretFiles(SecretProtector protector, string subfolder, string extension)
 {

@@ -1,9 +1,7 @@
 using System.Data.Common;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Brings the stored secrets up to date before the server starts: encrypts plain-text files, applies a new external key

@@ -1,9 +1,8 @@
 using System.Data.Common;
 using System.Text;
-using Jarvis.Server.Platform.Secrets;
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Encrypts the secrets that use a retired key again with the current key.</summary>
 internal static class SecretRotation

@@ -1,6 +1,6 @@
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Helpers for SQL statements with positional parameters ($0, $1 and so on).</summary>
 internal static class SqliteExtensions

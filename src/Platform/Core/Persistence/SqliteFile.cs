@@ -1,6 +1,6 @@
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// A SQLite database file with its schemas. Uses WAL mode, with one writer and readers that never wait for it.

@@ -1,6 +1,6 @@
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Recognizes failures of the disk or of a database file, as opposed to programming errors.</summary>
 internal static class StorageFailure

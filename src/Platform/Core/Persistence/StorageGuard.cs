@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Platform.Persistence.Backups;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Runs around every attempt to open a database for writing. It refuses to replace a lost database or key with a new

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.SignalR;
 
-namespace Jarvis.Server.Platform.Realtime;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Limits the connections of one hub, in total, per user and per session.</summary>
 internal sealed class ConnectionLimiter(HubsOptions limits)

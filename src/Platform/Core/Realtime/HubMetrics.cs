@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 
-namespace Jarvis.Server.Platform.Realtime;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Metrics of the live connections, for Prometheus and OpenTelemetry.</summary>
 internal sealed class HubMetrics

@@ -1,7 +1,7 @@
 using System.Threading.RateLimiting;
 using Microsoft.AspNetCore.SignalR;
 
-namespace Jarvis.Server.Platform.Realtime;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Limits the rate of hub calls per connection. The default is a burst of five, then one every 2 s.</summary>
 internal static class HubRateLimit

@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 
-namespace Jarvis.Server.Platform.Realtime;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Limits of the live connections (<c>Hubs:…</c>).</summary>
 public sealed class HubsOptions

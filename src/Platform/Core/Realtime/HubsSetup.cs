@@ -1,10 +1,9 @@
 using System.Text.Json;
-using Jarvis.Server.Platform.Http;
 using MessagePack;
 using Microsoft.AspNetCore.Http.Connections;
 using Microsoft.AspNetCore.SignalR;
 
-namespace Jarvis.Server.Platform.Realtime;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The SignalR settings that all hubs share. Each feature registers and maps its own hub.</summary>
 internal static class HubsSetup

@@ -5,7 +5,7 @@ using MessagePack;
 using MessagePack.Formatters;
 using MessagePack.Resolvers;
 
-namespace Jarvis.Server.Platform.Realtime;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Converts hub messages between MessagePack and their JSON, so that both protocols have one contract. The built-in

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Realtime;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Marks an immutable hub message that goes to many connections. Each instance is serialized to MessagePack only once.

@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using System.Text.Json;
 
-namespace Jarvis.Server.Platform.References;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Finds what the stored arguments of a tool call refer to, also in a selector and in the steps of a job.</summary>
 internal static class ArgumentReferences

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.References;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// A feature's settings that refer to other objects. Every implementation is found by type, and created with its

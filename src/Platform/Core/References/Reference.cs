@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Platform.References;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The objects that a setting can refer to, other than guests.</summary>
 public enum ReferenceKind

@@ -1,8 +1,6 @@
 using System.Data.Common;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Platform.References;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Finds, checks and releases the references in the settings of all features.</summary>
 internal sealed partial class ReferenceService(IServiceProvider services, ILogger<ReferenceService> log)

@@ -2,12 +2,10 @@ using System.ComponentModel.DataAnnotations;
 using System.Data.Common;
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Platform.References;
+namespace Jarvis.Platform.Core;
 
 /// <summary>A setting that refers to an object, and what the object's removal does to it.</summary>
 public sealed record ReferenceView(string Setting, string Effect);

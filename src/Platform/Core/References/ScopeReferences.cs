@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Platform.References;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Takes a removed cluster out of scopes, so that they give no access to a later cluster with its key.</summary>
 internal static class ScopeReferences

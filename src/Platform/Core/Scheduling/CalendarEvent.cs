@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>A Proxmox job schedule, such as <c>mon..fri 21:00</c>.</summary>
 internal sealed partial class CalendarEvent

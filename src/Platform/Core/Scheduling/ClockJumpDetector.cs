@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Notices that the clock has jumped ahead of the time that has really passed. Work that cannot be taken back waits until

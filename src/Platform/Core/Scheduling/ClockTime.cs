@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>A time of day as it was written. An hour without "am" or "pm" can still move with the part of the day.</summary>
 internal sealed partial record ClockTime(int Hour, int Minute, string Half, int OffsetMinutes = 0)

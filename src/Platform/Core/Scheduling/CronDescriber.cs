@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Describes a cron expression in words.</summary>
 internal static class CronDescriber

@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 using System.Globalization;
 using Cronos;
 
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// The values that each field of a cron expression matches, in ascending order. They come from Cronos's own

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Reads times that need no time of day, such as "until tomorrow" or the "every Sunday" of a message. It adds one and

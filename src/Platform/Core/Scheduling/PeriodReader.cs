@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Finds past times and periods in a question: "last night", "in the last 3 hours", "at 03:12".</summary>
 /// <param name="words">The question's words in lower case.</param>

@@ -1,6 +1,6 @@
 using Cronos;
 
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// The stored form of a repetition: five-field cron expressions, separated by semicolons, in a time zone. Within one

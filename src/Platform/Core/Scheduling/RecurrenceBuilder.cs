@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Converts a repeating time phrase to the stored form of a <see cref="Recurrence"/>.</summary>
 internal static class RecurrenceBuilder

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Reads every time and schedule that a user types: English phrases, timestamps, cron expressions and Proxmox calendar

@@ -1,7 +1,6 @@
 using System.Globalization;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>When a schedule runs: repeatedly, or once. <see cref="ScheduleReader"/> creates it from a user's text.</summary>
 internal sealed class ScheduleTiming
@@ -24,7 +23,7 @@ internal sealed class ScheduleTiming
         Zone = zone;
     }
 
-    /// <summary>The stored form: a <see cref="Scheduling.Recurrence"/>, or the time of the single run in UTC.</summary>
+    /// <summary>The stored form: a <see cref="Recurrence"/>, or the time of the single run in UTC.</summary>
     public string Text { get; }
     public TimeZoneInfo Zone { get; }
     public Recurrence? Recurrence { get; }
@@ -40,7 +39,7 @@ internal sealed class ScheduleTiming
             ? new ScheduleTiming(DateTimeOffset.Parse(text, CultureInfo.InvariantCulture), TimeZones.Parse(timeZone))
             : new ScheduleTiming(text, TimeZones.Parse(timeZone));
 
-    /// <summary>Converts a local time by the daylight-saving rules of a <see cref="Scheduling.Recurrence"/>.</summary>
+    /// <summary>Converts a local time by the daylight-saving rules of a <see cref="Recurrence"/>.</summary>
     /// <exception cref="FormatException">The year is out of range.</exception>
     public static DateTimeOffset ToInstant(DateTime local, TimeZoneInfo zone)
     {

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Converts a time phrase that does not repeat to its next occurrence.</summary>
 internal static class SingleTimeBuilder

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Decides on which tick of a timer to repeat work that has a longer interval than the timer.</summary>
 internal static class TickSchedule

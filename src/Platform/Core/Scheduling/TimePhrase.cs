@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 internal enum RepeatUnit
 {

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Splits an English time phrase into clauses, in any order: "on the first Sunday", "of the month", "at 3am". Every

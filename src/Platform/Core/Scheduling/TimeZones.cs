@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Looks up IANA time zones.</summary>
 internal static class TimeZones

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// A request split into its action and its time: "schedule a daily backup of db at 1am" is "back up db" and

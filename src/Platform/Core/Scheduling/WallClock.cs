@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Comparisons with earlier readings of a clock that can be set back.</summary>
 internal static class WallClock

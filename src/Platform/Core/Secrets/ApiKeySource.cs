@@ -1,9 +1,8 @@
 using System.Buffers;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Platform.Secrets;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Reads a provider's API key from a file, or else from an environment variable. The key is read for every request and

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Secrets;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The existing files that a setting names. They belong to the operator, so Jarvis never encrypts them.</summary>
 internal sealed class ConfiguredFiles(IEnumerable<string?> settingValues)

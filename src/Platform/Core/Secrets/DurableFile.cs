@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
 
-namespace Jarvis.Server.Platform.Secrets;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Writes an owner-only file so that a crash or power loss leaves either the old or the new content.</summary>
 internal static class DurableFile

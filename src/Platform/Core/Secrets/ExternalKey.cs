@@ -1,8 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Platform.Secrets;
+namespace Jarvis.Platform.Core;
 
 /// <summary>A key file outside the data folder. Its key encrypts the <see cref="Keyring"/>. Jarvis never writes it.</summary>
 /// <param name="File">The absolute path.</param>

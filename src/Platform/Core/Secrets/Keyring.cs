@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Jarvis.Server.Platform.Secrets;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// The content of <c>secrets.key</c>: the keys of stored secrets, newest first, either in the clear or encrypted with an

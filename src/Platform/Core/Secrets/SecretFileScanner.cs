@@ -1,7 +1,6 @@
 using System.Text;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Platform.Secrets;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Finds the secret files in a data folder.</summary>
 internal static class SecretFileScanner

@@ -2,7 +2,7 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Jarvis.Server.Platform.Secrets;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// An AES-256-GCM key. An encrypted value is the prefix, then in base64url: key ID, purpose hash, nonce, ciphertext and

@@ -1,7 +1,6 @@
 using System.Text;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Platform.Secrets;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Encrypts and decrypts the secrets that Jarvis stores. The keyring is loaded on first use, and created by the first

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Secrets;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Where the key for stored secrets is kept.</summary>
 public sealed class SecretsOptions

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Secrets;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Reads the settings that secret storage needs, for the server and for commands that run without it.</summary>
 internal static class SecretsSetup

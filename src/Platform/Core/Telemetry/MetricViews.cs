@@ -1,7 +1,7 @@
 using System.Diagnostics.Metrics;
 using OpenTelemetry.Metrics;
 
-namespace Jarvis.Server.Platform.Telemetry;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Bucket boundaries by unit. OpenTelemetry's defaults (0, 5, 10 … 10,000) are meant for milliseconds.</summary>
 internal static class MetricViews

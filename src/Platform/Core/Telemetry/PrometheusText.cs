@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace Jarvis.Server.Platform.Telemetry;
+namespace Jarvis.Platform.Core;
 
 /// <summary>A series of a gauge. <c>Labels</c> comes from <see cref="PrometheusText.Labels"/>; a null value is unknown.</summary>
 internal readonly record struct GaugeSample(string Labels, double? Value);

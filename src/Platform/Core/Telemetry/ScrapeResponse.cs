@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Text;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Jarvis.Server.Platform.Telemetry;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Combines the gauges of every <see cref="IGaugeSource"/> with the page of the OpenTelemetry exporter.</summary>
 internal static class ScrapeResponse

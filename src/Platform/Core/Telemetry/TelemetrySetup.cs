@@ -1,8 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Diagnostics.Metrics;
 using System.Net;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Http;
 using Microsoft.Extensions.Options;
 using OpenTelemetry;
 using OpenTelemetry.Logs;
@@ -10,7 +8,7 @@ using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
 
-namespace Jarvis.Server.Platform.Telemetry;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Export of traces, metrics and logs to an OpenTelemetry collector. Nothing is sent unless an endpoint is set.

@@ -2,9 +2,8 @@ using System.Globalization;
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Platform.Tls;
+namespace Jarvis.Platform.Core;
 
 /// <summary>A certificate with its private key and its issuer chain.</summary>
 internal sealed record CertificatePair(X509Certificate2 Leaf, X509Certificate2Collection Chain) : IDisposable

@@ -2,10 +2,8 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Secrets;
 
-namespace Jarvis.Server.Platform.Tls;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// The server's built-in certificate authority, stored in files. Users install <c>ca.pem</c> once to trust every

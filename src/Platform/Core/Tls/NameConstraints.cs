@@ -2,9 +2,8 @@ using System.Formats.Asn1;
 using System.Globalization;
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Platform.Tls;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The names and addresses that a CA may certify (RFC 5280, section 4.2.1.10). .NET has no class for them.</summary>
 internal sealed class NameConstraints

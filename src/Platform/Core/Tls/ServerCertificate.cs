@@ -1,12 +1,9 @@
 using System.Collections.Concurrent;
 using System.Net.Security;
 using System.Security.Cryptography;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Platform.Tls;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The certificate of the server's built-in CA as PEM, with its SHA-256 fingerprint.</summary>
 public sealed record AuthorityView(string Fingerprint, string Pem);

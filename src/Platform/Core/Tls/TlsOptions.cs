@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Cryptography;
 
-namespace Jarvis.Server.Platform.Tls;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// The server's TLS certificate. If none is configured, a server that listens on the network creates a CA in the data

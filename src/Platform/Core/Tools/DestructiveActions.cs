@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Decides whether a planned call deletes or discards data. The answer changes no verdict of the gate.</summary>
 internal static class DestructiveActions

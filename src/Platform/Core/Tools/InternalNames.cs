@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Replaces the identifiers that users should not see, wherever a text quotes one.</summary>
 internal static partial class InternalNames

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Declares Proxmox privileges without which a tool fails whatever its arguments are. Menus then name what the API token

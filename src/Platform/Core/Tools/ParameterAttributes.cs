@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The form of an argument, by which the built-in assistant finds its value in a message.</summary>
 internal enum ValueFormat

@@ -3,7 +3,7 @@ using System.Reflection;
 using System.Text.Json;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>What a tool's parameter declares by its type and attributes, in addition to the published schema.</summary>
 internal sealed class ParameterFacts

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Turns <c>"100"</c> into <c>100</c> where a tool's schema takes a number. Only the two quotation marks are removed, so the

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// The argument <c>quotes</c> of a read that an API key gets in Jarvis's own words by default, so that it does not taint the

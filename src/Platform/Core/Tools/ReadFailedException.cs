@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The requested data could not be read. Callers must not treat this as an empty result.</summary>
 internal sealed class ReadFailedException(string reason) : Exception(reason)

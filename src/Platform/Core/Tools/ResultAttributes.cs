@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Declares the first sentence of a read's answer in the chat: <c>{node} has {items#disk}[, {failed} failed].</c>

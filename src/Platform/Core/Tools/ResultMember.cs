@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>What a tool's result type declares about one of its fields, or about the result itself.</summary>
 /// <param name="Name">The name in JSON.</param>

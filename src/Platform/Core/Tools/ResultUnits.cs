@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>A number in a tool result.</summary>
 /// <param name="Name">The name of its field in JSON.</param>

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// A list result: the rows, the number of omitted rows, and the sources that could not be read. Nothing may be

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Refusals that a job treats differently from those that an earlier step may resolve.</summary>
 internal static class StateErrors

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Declares the title of a tool whose name is unclear or misleading.</summary>
 [AttributeUsage(AttributeTargets.Method)]

@@ -1,8 +1,7 @@
 using System.Reflection;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Hosting;
 
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Finds the tool classes. To add a tool, write a method with <see cref="ToolAttribute"/> in a class whose name ends

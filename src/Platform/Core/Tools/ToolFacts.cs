@@ -3,7 +3,7 @@ using System.Reflection;
 using System.Text.Json;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>What a tool declares for the server's features. The gate reads only <see cref="Tool"/>.</summary>
 internal sealed record ToolFacts

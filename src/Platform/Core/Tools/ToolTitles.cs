@@ -1,7 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Formats a tool's name for users.</summary>
 internal static class ToolTitles

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>How a tool behaves. No trait is the cautious choice, and the right one for most tools.</summary>
 [Flags]

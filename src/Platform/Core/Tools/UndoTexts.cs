@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The undo texts that several plans share. A job marks a step without one as "Cannot be undone".</summary>
 internal static class UndoTexts

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Tools;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The unit of a number in a tool result, or the kind of a number that has no unit.</summary>
 internal enum UnitKind

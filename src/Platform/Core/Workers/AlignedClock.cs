@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Workers;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// The system's clock, with periodic timers that fire together. Waking the process costs more than most ticks do.

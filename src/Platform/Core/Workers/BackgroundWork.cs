@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Workers;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Tells whether the current code runs on the server's own initiative, and so yields to users. Every <see cref="Worker"/>

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Workers;
+namespace Jarvis.Platform.Core;
 
 /// <summary>A worker that repeats one step on a timer. Ticks never overlap, and missed ticks are not made up for.</summary>
 internal abstract class PeriodicWorker(WorkerSupervisor supervisor, string job) : Worker(supervisor, job)

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Platform.Workers;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// A background service that is restarted after an exception, instead of stopping the server. Register it with

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Jarvis.Server.Platform.Workers;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Reports the background jobs that are failing.</summary>
 internal sealed class WorkerHealthCheck(WorkerSupervisor supervisor) : IHealthCheck

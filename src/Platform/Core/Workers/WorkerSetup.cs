@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace Jarvis.Server.Platform.Workers;
+namespace Jarvis.Platform.Core;
 
 internal static class WorkerSetup
 {

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Reflection;
 
-namespace Jarvis.Server.Platform.Workers;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Marks an exception that only says that a store is unavailable. The store logs the cause itself.</summary>
 internal interface IStoreOutage;

@@ -1,11 +1,10 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
-using Jarvis.Server.Platform.Realtime;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Events.Hubs;
+namespace Jarvis.Platform.Events;
 
 /// <summary>
 /// Subscribes to the event log and writes each event to every connection's own queue. A slow client loses the oldest
@@ -13,7 +12,7 @@ namespace Jarvis.Server.Events.Hubs;
 /// </summary>
 internal sealed partial class EventBroadcaster(
     EventLog events,
-    IHubContext<EventsHub, IEventsClient> hub,
+    IHubContext<EventsHub, IEventsHubClient> hub,
     IOptions<HubsOptions> options,
     HubMetrics meters,
     ILogger<EventBroadcaster> logger,

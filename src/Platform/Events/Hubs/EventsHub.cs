@@ -1,13 +1,12 @@
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Realtime;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.SignalR;
 
-namespace Jarvis.Server.Events.Hubs;
+namespace Jarvis.Platform.Events;
 
 /// <summary><c>/hubs/events</c>: streams events as they are stored.</summary>
 [Authorize, AllowScoped]
-internal sealed class EventsHub(EventBroadcaster broadcaster, EventLog events) : Hub<IEventsClient>, IEventsHub
+internal sealed class EventsHub(EventBroadcaster broadcaster, EventLog events) : Hub<IEventsHubClient>, IEventsHub
 {
     private const int MaxRows = 1_000;
 

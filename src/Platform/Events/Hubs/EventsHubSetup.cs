@@ -1,7 +1,6 @@
-using Jarvis.Server.Platform.Realtime;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Events.Hubs;
+namespace Jarvis.Platform.Events;
 
 internal static class EventsHubSetup
 {

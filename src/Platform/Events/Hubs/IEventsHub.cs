@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Events.Hubs;
+namespace Jarvis.Platform.Events;
 
 /// <summary>The server methods of <c>/hubs/events</c> (JSON).</summary>
 public interface IEventsHub
@@ -10,7 +10,7 @@ public interface IEventsHub
 }
 
 /// <summary>The client methods of <c>/hubs/events</c>.</summary>
-public interface IEventsClient
+public interface IEventsHubClient
 {
     Task Happened(EventView happened);
 

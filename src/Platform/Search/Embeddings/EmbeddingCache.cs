@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Search.Embeddings;
+namespace Jarvis.Platform.Search;
 
 /// <summary>
 /// Stores the embeddings of the index's texts in the data folder, so that each is computed once per installation. The

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Search.Embeddings;
+namespace Jarvis.Platform.Search;
 
 /// <summary>
 /// The bundled embedding model. It is loaded on demand and unloaded when idle, because its weights take 90 MB. If its

@@ -1,10 +1,10 @@
 using System.Numerics.Tensors;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Onnx;
+using Jarvis.Platform.Core;
 using Microsoft.ML.OnnxRuntime;
 using Microsoft.ML.Tokenizers;
 
-namespace Jarvis.Server.Search.Embeddings;
+namespace Jarvis.Platform.Search;
 
 /// <summary>
 /// all-MiniLM-L6-v2 on ONNX Runtime. Maps a sentence to an embedding; similar sentences have a high cosine similarity.

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Search.Manual;
+namespace Jarvis.Platform.Search;
 
 /// <summary>A page of the manual.</summary>
 /// <param name="Id">The file's path below <c>docs</c> without the extension, with two hyphens for each slash.</param>

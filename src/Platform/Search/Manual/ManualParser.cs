@@ -1,10 +1,10 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 using Markdig;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
 
-namespace Jarvis.Server.Search.Manual;
+namespace Jarvis.Platform.Search;
 
 /// <summary>
 /// Splits a Markdown file into sections. The line <c>&lt;!-- examples: one | two --&gt;</c> declares the questions that

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Search.Manual;
+namespace Jarvis.Platform.Search;
 
 /// <summary>Reads the manual, which the build copies from <c>docs</c> to the folder <c>manual</c> next to the program.</summary>
 internal static class ManualReader

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Search.Ranking;
+namespace Jarvis.Platform.Search;
 
 /// <summary>Combines the scores by words and by meaning, and decides whether the best match is confident.</summary>
 internal sealed class CapabilityRanker(IReadOnlyList<Capability> capabilities)

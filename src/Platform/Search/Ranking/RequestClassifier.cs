@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Search.Ranking;
+namespace Jarvis.Platform.Search;
 
 internal enum RequestForm
 {

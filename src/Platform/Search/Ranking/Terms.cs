@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Search.Ranking;
+namespace Jarvis.Platform.Search;
 
 /// <summary>Splits text into search terms: placeholders, and the stems of all words but the most common.</summary>
 internal static partial class Terms

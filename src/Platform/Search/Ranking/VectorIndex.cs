@@ -1,7 +1,6 @@
 using System.Numerics.Tensors;
-using Jarvis.Server.Search.Embeddings;
 
-namespace Jarvis.Server.Search.Ranking;
+namespace Jarvis.Platform.Search;
 
 /// <summary>Scores entries by how close the meaning of their phrases is to a query.</summary>
 internal sealed class VectorIndex

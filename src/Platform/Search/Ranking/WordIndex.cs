@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Search.Ranking;
+namespace Jarvis.Platform.Search;
 
 /// <summary>Scores entries by the terms that they share with a query. Rare terms count for more.</summary>
 internal sealed class WordIndex

@@ -1,11 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Cli.Reports;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cli.Diagnostics;
+namespace Jarvis.Server.Cli;
 
 /// <summary>
 /// Checks the connection to each cluster, whether it is in the configuration or was added in the dashboard.

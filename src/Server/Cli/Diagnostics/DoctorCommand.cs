@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cli.Diagnostics;
+namespace Jarvis.Server.Cli;
 
 /// <summary>
 /// <c>jarvis doctor</c>: checks everything that the server needs, and prints each result with a suggested fix.

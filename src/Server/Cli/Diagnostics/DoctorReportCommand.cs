@@ -1,13 +1,10 @@
 using System.Data.Common;
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Server.Cli.Reports;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cli.Diagnostics;
+namespace Jarvis.Server.Cli;
 
 /// <summary><c>jarvis doctor --report [FILE]</c>: writes the redacted API responses of the clusters to a file.</summary>
 internal static class DoctorReportCommand

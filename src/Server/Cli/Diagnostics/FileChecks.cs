@@ -1,11 +1,10 @@
 using System.Data.Common;
 using System.Globalization;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Cli.Diagnostics;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Checks the data folder: permissions, free space, databases, keys and the event log's hash chain.</summary>
 internal static class FileChecks

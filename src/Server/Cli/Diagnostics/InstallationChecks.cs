@@ -1,9 +1,7 @@
-using Jarvis.Server.Search.Embeddings;
+using Jarvis.Platform.Search;
 using Jarvis.Server.Voice;
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Recognition;
 
-namespace Jarvis.Server.Cli.Diagnostics;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Checks the files and system packages that optional features need. The server starts without them.</summary>
 internal static class InstallationChecks

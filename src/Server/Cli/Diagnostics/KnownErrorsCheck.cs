@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cli.Diagnostics;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Reports the entries of the user's file of known errors that cannot be used.</summary>
 internal static class KnownErrorsCheck

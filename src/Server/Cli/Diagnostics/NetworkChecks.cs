@@ -2,13 +2,9 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Tls;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cli.Diagnostics;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Checks the server's listening port and TLS certificates.</summary>
 internal static class NetworkChecks

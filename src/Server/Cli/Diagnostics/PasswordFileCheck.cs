@@ -1,6 +1,6 @@
-using Jarvis.Server.Auth.Accounts;
+using Jarvis.Platform.Auth;
 
-namespace Jarvis.Server.Cli.Diagnostics;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Reports an administrator password file that is unusable or may not contain the intended password.</summary>
 internal static class PasswordFileCheck

@@ -1,14 +1,9 @@
 using System.Data.Common;
-using Jarvis.Server.Cli.Reports;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Connections.Clusters;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cli.Diagnostics;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Compares the configured protections with the clusters, for <c>jarvis doctor</c>.</summary>
 internal static class ProtectionChecks

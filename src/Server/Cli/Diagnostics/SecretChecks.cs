@@ -1,8 +1,6 @@
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cli.Diagnostics;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Checks that every stored secret file is encrypted and can be decrypted, and where the key is.</summary>
 internal static class SecretChecks

@@ -1,9 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Cli.Reports;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Reads clusters for the checks of <c>jarvis doctor</c>.</summary>
 internal sealed class DoctorClusterReader(ProxmoxTransport transport)

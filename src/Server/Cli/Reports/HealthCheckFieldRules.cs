@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.Rules;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Cli.Reports;
+namespace Jarvis.Server.Cli;
 
 /// <summary>
 /// The redaction rules for fields that only the health check reads. Each keeps just what a check needs to give the same

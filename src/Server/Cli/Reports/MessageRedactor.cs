@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cli.Reports;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Reduces an error message or log line to the phrases that are known to be constants of Proxmox.</summary>
 internal sealed partial class MessageRedactor(ReportPseudonyms pseudonyms)

@@ -1,11 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Cli.Reports;
+namespace Jarvis.Server.Cli;
 
 /// <summary>The redacted responses of one cluster.</summary>
 /// <param name="Responses">One JSON object for each request, in ASCII.</param>

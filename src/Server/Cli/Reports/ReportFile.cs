@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cli.Reports;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Writes a report as JSON with one response per line, so that users can review and edit it.</summary>
 internal static class ReportFile

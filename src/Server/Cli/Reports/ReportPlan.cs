@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Cli.Reports;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Lists the requests of a report, most important first. Later requests depend on earlier responses, so the
 /// caller must send each request before it takes the next one.</summary>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Cli.Reports;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Replaces names, and the identifiers built from them, with pseudonyms such as <c>node-1</c>. Pseudonyms are
 /// counters, not hashes, so a name cannot be confirmed by guessing it. Stateful: use one instance per cluster.</summary>

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Cli.Reports;
+namespace Jarvis.Server.Cli;
 
 /// <summary>A GET request whose response goes into a report.</summary>
 /// <param name="Template">The path, with placeholders such as <c>{node}</c>.</param>

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Jarvis.Server.Cli.Reports;
+namespace Jarvis.Server.Cli;
 
 /// <summary>The field names and constant values of the Proxmox API that a report may contain.</summary>
 internal static class ReportVocabulary

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Cli.Reports;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Redacts Proxmox API responses by an allowlist: a field without a rule is dropped, and a value that does not
 /// fit its rule is replaced. JSON types stay as they were, because they differ between Proxmox versions and cause bugs.

@@ -1,8 +1,8 @@
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Persistence.Backups;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Cli.Restoring;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Deletes and lowers the restored accounts as in the replaced folder.</summary>
 internal sealed class AccountRevocations(RawDatabase restored, ReplacedData replaced, List<string> changes)

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Platform.Persistence.Backups;
+using Jarvis.Platform.Core;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Cli.Restoring;
+namespace Jarvis.Server.Cli;
 
 /// <summary>
 /// Pauses and narrows the restored schedules, and disables the restored power plans, as in the replaced folder. The

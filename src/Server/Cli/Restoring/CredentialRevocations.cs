@@ -1,8 +1,8 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Messaging.Links;
-using Jarvis.Server.Platform.Persistence.Backups;
+using Jarvis.Server.Messaging;
 
-namespace Jarvis.Server.Cli.Restoring;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Revokes and restricts the restored keys, apps and links as in the replaced folder.</summary>
 internal sealed class CredentialRevocations(RawDatabase restored, ReplacedData replaced, List<string> changes)

@@ -1,8 +1,7 @@
 using System.Data.Common;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cli.Restoring;
+namespace Jarvis.Server.Cli;
 
 /// <summary>The accounts, credentials and standing approvals in a data folder that a restore replaces.</summary>
 internal sealed class ReplacedData

@@ -1,13 +1,10 @@
 using System.Data.Common;
 using System.Text.Json;
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Watchers;
+using Jarvis.Maintenance.Watchers;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cli.Restoring;
+namespace Jarvis.Server.Cli;
 
 /// <summary>
 /// Keeps a restore from bringing back access that was revoked since the backup. It changes the unpacked backup in its own

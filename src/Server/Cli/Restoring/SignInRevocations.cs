@@ -1,9 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Auth.Oidc;
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Platform.Persistence.Backups;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Cli.Restoring;
+namespace Jarvis.Server.Cli;
 
 /// <summary>Takes the second factors and the rules of signing in from a replaced folder that is newer than the backup.</summary>
 /// <param name="restored">The restored <c>jarvis.db</c>.</param>

@@ -1,8 +1,8 @@
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Messaging.Buttons;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>Describes an approval request and its result. The gate has already redacted the plan and escaped its texts.</summary>
 internal static class ApprovalMessageText

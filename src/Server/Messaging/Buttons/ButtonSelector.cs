@@ -1,10 +1,9 @@
+using Jarvis.Connections.Notifications;
+using Jarvis.Gate.Hosting;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Messaging.Links;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Notifications.Channels;
 
-namespace Jarvis.Server.Messaging.Buttons;
+namespace Jarvis.Server.Messaging;
 
 internal enum ButtonAction
 {

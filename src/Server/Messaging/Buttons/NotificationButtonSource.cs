@@ -1,10 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Messaging.Links;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Channels;
+using Jarvis.Connections.Notifications;
+using Jarvis.Gate.Hosting;
 
-namespace Jarvis.Server.Messaging.Buttons;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>Adds buttons to the problems and approval requests that a channel sends to a linked user through the bot.</summary>
 internal sealed partial class NotificationButtonSource(

@@ -1,7 +1,7 @@
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.ToolResults;
 
-namespace Jarvis.Server.Messaging.Buttons;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>Describes how an approved call ended. An error can quote a command's output, so it stays in the dashboard.</summary>
 internal static class OutcomeMessage

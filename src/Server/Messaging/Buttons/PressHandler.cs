@@ -1,10 +1,8 @@
+using Jarvis.Gate.Hosting;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Messaging.Links;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Monitoring.Storage;
 
-namespace Jarvis.Server.Messaging.Buttons;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>Runs the action of a pressed button. The <see cref="PromptRefresher"/> then updates the buttons.</summary>
 internal sealed class PressHandler(

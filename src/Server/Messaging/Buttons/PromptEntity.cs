@@ -1,8 +1,8 @@
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Messaging.Buttons;
+namespace Jarvis.Server.Messaging;
 
 internal enum PromptKind
 {

@@ -1,8 +1,7 @@
+using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
-using Jarvis.Server.Messaging.Links;
-using Jarvis.Server.Monitoring.Problems;
 
-namespace Jarvis.Server.Messaging.Buttons;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>
 /// Updates the buttons of sent messages, wherever their subjects were changed, and reports the results of approved plans.

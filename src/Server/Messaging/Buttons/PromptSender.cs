@@ -1,11 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Gate.Hosting;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Messaging.Links;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Messaging.Buttons;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>Sends plans and problems with their buttons.</summary>
 internal sealed class PromptSender(

@@ -1,11 +1,10 @@
 using System.Security.Cryptography;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Messaging.Links;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Messaging.Buttons;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>Stores the messages that have buttons, so that the buttons keep working after a restart.</summary>
 internal sealed class PromptStore(AppDb db, TimeProvider time) : IPlanDelivery

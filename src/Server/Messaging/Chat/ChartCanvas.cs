@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.IO.Compression;
 
-namespace Jarvis.Server.Messaging.Chat;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>An index into the palette of a <see cref="ChartCanvas"/>.</summary>
 internal enum ChartColor : byte

@@ -1,13 +1,9 @@
+using Jarvis.Assistant.Chat;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Messaging.Buttons;
-using Jarvis.Server.Messaging.Links;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Messaging.Chat;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>Sends the new answers and outcomes of each linked user's conversation, with their charts and plans.</summary>
 internal sealed partial class ConversationRelay(

@@ -1,7 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Messaging.Chat;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>A value at a Unix time in seconds. Null is missing data.</summary>
 internal readonly record struct ChartPoint(long At, double? Value);

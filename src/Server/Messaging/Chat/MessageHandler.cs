@@ -1,11 +1,8 @@
+using Jarvis.Assistant.Chat;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Messaging.Buttons;
-using Jarvis.Server.Messaging.Links;
-using Jarvis.Server.Monitoring.Problems;
 
-namespace Jarvis.Server.Messaging.Chat;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>Runs a linked user's command, or passes the message to the assistant. The <see cref="ConversationRelay"/> sends its answer.</summary>
 internal sealed class MessageHandler(

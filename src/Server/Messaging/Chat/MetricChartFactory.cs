@@ -1,11 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Messaging.Chat;
+namespace Jarvis.Server.Messaging;
 
 internal sealed record MetricChart(byte[] Png, string Caption);
 

@@ -1,14 +1,13 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Http;
 using PlainText = Jarvis.Safety.PlainText;
 
-namespace Jarvis.Server.Messaging.Links;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>Links accounts with one-time codes, which are kept only in memory, and unlinks them.</summary>
 internal sealed class LinkService(

@@ -1,10 +1,9 @@
+using Jarvis.Connections.Notifications;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Channels;
 
-namespace Jarvis.Server.Messaging.Links;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>Applies the role and scope of a linked user to the notifications that a channel sends to their chat.</summary>
 internal sealed class LinkedChatPolicy(IServiceProvider services, MessengerLinkStore links, EventLog events)

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Messaging.Links;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>A link with the role and scope that its account has now. Read it again for each update.</summary>
 internal sealed record LinkedUser(MessengerLinkEntity Link, Guid AccountId, Role Role, AccessScope? Scope)

@@ -1,7 +1,7 @@
-using Jarvis.Server.Auth.Credentials;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Messaging.Links;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>The chat link of an account.</summary>
 internal sealed class MessengerCredentialStore() : CredentialStore(CredentialKinds.ChatLink, "Telegram link")

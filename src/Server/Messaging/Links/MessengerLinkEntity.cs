@@ -1,8 +1,8 @@
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Messaging.Links;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>Links an account to a private chat with the bot, and that chat to its current conversation.</summary>
 internal sealed class MessengerLinkEntity : IUserOwned

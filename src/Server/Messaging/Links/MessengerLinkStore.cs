@@ -1,10 +1,9 @@
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Messaging.Links;
+namespace Jarvis.Server.Messaging;
 
 /// <summary>Stores the links of accounts. Only valid links give access.</summary>
 internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollment, TimeProvider time)

@@ -1,6 +1,6 @@
-using Jarvis.Server.Auth.Accounts;
+using Jarvis.Platform.Auth;
 
-namespace Jarvis.Server.Setup.Steps;
+namespace Jarvis.Server.Setup;
 
 /// <summary>Creates the first administrator account.</summary>
 public sealed class AdminStep(AccountStore accounts) : SetupStep

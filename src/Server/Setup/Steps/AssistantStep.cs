@@ -1,6 +1,6 @@
-using Jarvis.Server.LanguageModels.Registry;
+using Jarvis.Connections.LanguageModels;
 
-namespace Jarvis.Server.Setup.Steps;
+namespace Jarvis.Server.Setup;
 
 /// <summary>Configures a language model. Without one, the built-in assistant answers.</summary>
 internal sealed class AssistantStep(ModelSetupStatus models) : SetupStep

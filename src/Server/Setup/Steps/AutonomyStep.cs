@@ -1,6 +1,6 @@
-using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Setup.Steps;
+namespace Jarvis.Server.Setup;
 
 /// <summary>Chooses the autonomy level: which fixes may run without a user's approval.</summary>
 public sealed class AutonomyStep(IAutonomySetupStatus autonomy) : SetupStep

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Setup.Steps;
+namespace Jarvis.Server.Setup;
 
 /// <summary>Connects a Proxmox VE cluster or the demo cluster.</summary>
 public sealed class ClusterStep(LiveClusters clusters) : SetupStep

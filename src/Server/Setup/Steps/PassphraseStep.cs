@@ -1,6 +1,6 @@
-using Jarvis.Server.Gate.Endpoints;
+using Jarvis.Gate.Hosting;
 
-namespace Jarvis.Server.Setup.Steps;
+namespace Jarvis.Server.Setup;
 
 /// <summary>
 /// Sets the approval passphrase. Calls that give control over a host require it and are refused until it is set.

@@ -1,6 +1,6 @@
-using Jarvis.Server.Backups.SelfBackups;
+using Jarvis.Maintenance.Backups;
 
-namespace Jarvis.Server.Setup.Steps;
+namespace Jarvis.Server.Setup;
 
 /// <summary>Shows the key that a backup of Jarvis needs on another machine.</summary>
 internal sealed class RecoveryKeyStep(RecoveryKeyService recoveryKey) : SetupStep

@@ -1,6 +1,6 @@
-using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Setup.Steps;
+namespace Jarvis.Server.Setup;
 
 /// <summary>Sets up SSH, which upgrades, shells, files and temperatures need.</summary>
 internal sealed class SshStep(INodeDirectory nodes, SshHostResolver hosts) : SetupStep

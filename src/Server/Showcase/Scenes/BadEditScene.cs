@@ -1,13 +1,12 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.GuestChanges;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestChanges;
-using Jarvis.Server.Automation.GuestChanges.History;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Showcase.Scenes;
+namespace Jarvis.Server.Showcase;
 
 /// <summary>Suggests an edit of a guest's file that has a typo, so that its check fails.</summary>
 internal sealed class BadEditScene(DemoSimulator demo, SafetyKernel kernel, GuestChangeStore changes, TimeProvider time)

@@ -1,10 +1,10 @@
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 
-namespace Jarvis.Server.Showcase.Scenes;
+namespace Jarvis.Server.Showcase;
 
 /// <summary>Makes a guest's next package upgrade break its services, and suggests that upgrade.</summary>
 internal sealed class BadUpdateScene(DemoSimulator demo, GuestUpdateStore updates, TimeProvider time) : Scene

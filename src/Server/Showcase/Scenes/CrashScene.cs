@@ -1,11 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Demo;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Operations;
 
-namespace Jarvis.Server.Showcase.Scenes;
+namespace Jarvis.Server.Showcase;
 
 /// <summary>Kills a container's process.</summary>
 internal sealed class CrashScene(

@@ -1,13 +1,12 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Showcase.Scenes;
+namespace Jarvis.Server.Showcase;
 
 /// <summary>Fills a node's storage with backups of one guest, as a job without retention would.</summary>
 internal sealed class FullDiskScene(

@@ -1,9 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Showcase.Scenes;
+namespace Jarvis.Server.Showcase;
 
 /// <summary>A scene whose fault opens an incident. Its stages are the fault, detection, explanation, fix and verification.</summary>
 internal abstract class IncidentScene(IncidentStore incidents, RunbookToolInvoker invoker, TimeProvider time) : Scene

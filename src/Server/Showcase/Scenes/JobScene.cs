@@ -1,11 +1,12 @@
 using System.Text.Json.Nodes;
+using Jarvis.Automation.Jobs;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Jobs;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Showcase.Scenes;
+namespace Jarvis.Server.Showcase;
 
 /// <summary>Suggests a job of three steps, as the assistant would for a request that needs several changes.</summary>
 internal sealed class JobScene(DemoSimulator demo, SafetyKernel kernel, JobReporter reporter, TimeProvider time) : Scene
@@ -80,7 +81,7 @@ internal sealed class JobScene(DemoSimulator demo, SafetyKernel kernel, JobRepor
 
     private string? FindJobId(Caller caller, GuestView guest, DateTimeOffset since)
     {
-        var target = new Target(DemoSimulator.Key, Kind.Guest, Operations.PlanText.FormatNumber(guest.Vmid));
+        var target = new Target(DemoSimulator.Key, Kind.Guest, PlanText.FormatNumber(guest.Vmid));
         var job = kernel.Jobs.FindNewest(caller);
         return job?.StartedAt >= since && job.Steps.Any(step => step.Targets.Contains(target)) ? job.Id : null;
     }

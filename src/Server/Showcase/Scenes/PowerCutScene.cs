@@ -1,13 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Power;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Power.Plans;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Ups;
 
-namespace Jarvis.Server.Showcase.Scenes;
+namespace Jarvis.Server.Showcase;
 
 /// <summary>Cuts the mains power of the simulated UPS, and follows the power plan.</summary>
 internal sealed class PowerCutScene(

@@ -1,6 +1,6 @@
 using System.Numerics.Tensors;
 
-namespace Jarvis.Server.Voice.Audio;
+namespace Jarvis.Server.Voice;
 
 /// <summary>
 /// Adds faint background noise to speech. The acoustic model was trained on noisy audio and mistakes the digital

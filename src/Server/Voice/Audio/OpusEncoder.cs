@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
 
-namespace Jarvis.Server.Voice.Audio;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Encodes speech as Opus, in packets of 20 ms.</summary>
 internal sealed class OpusEncoder : SafeHandleZeroOrMinusOneIsInvalid

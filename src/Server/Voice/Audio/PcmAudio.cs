@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 
-namespace Jarvis.Server.Voice.Audio;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Mono 16-bit PCM audio.</summary>
 internal sealed record PcmAudio(short[] Samples, int Rate)

@@ -1,7 +1,7 @@
 using System.Numerics;
 using System.Numerics.Tensors;
 
-namespace Jarvis.Server.Voice.Audio;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Streaming sample-rate converter with an anti-aliasing filter.</summary>
 internal sealed class Resampler

@@ -1,7 +1,7 @@
-using Jarvis.Server.Platform.Onnx;
+using Jarvis.Platform.Core;
 using Microsoft.ML.OnnxRuntime;
 
-namespace Jarvis.Server.Voice.Audio;
+namespace Jarvis.Server.Voice;
 
 /// <summary>
 /// Runs the Silero VAD 5 voice activity model on the calling thread. All audio streams share one instance.

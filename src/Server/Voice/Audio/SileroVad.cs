@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Voice.Audio;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Returns the speech probability of each 32 ms frame. Stateful: use one instance per stream.</summary>
 internal sealed class SileroVad(SileroModel model)

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Voice.Audio;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Detects where speech starts and ends in microphone audio.</summary>
 internal sealed class VoiceActivityDetector(SileroModel model)

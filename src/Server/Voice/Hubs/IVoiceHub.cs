@@ -1,6 +1,4 @@
-using Jarvis.Server.Voice.Sessions;
-
-namespace Jarvis.Server.Voice.Hubs;
+namespace Jarvis.Server.Voice;
 
 /// <summary>
 /// The server methods of <c>/hubs/voice</c> (MessagePack). Recognized speech is sent to the assistant as a chat
@@ -41,7 +39,7 @@ public interface IVoiceHub
 }
 
 /// <summary>The client methods of <c>/hubs/voice</c>.</summary>
-public interface IVoiceClient
+public interface IVoiceHubClient
 {
     Task State(VoiceState state);
 

@@ -1,11 +1,10 @@
-using Jarvis.Server.Voice.Sessions;
 using Microsoft.AspNetCore.SignalR;
 
-namespace Jarvis.Server.Voice.Hubs;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Forwards the events of a voice session to its client.</summary>
 internal sealed partial class VoiceEventForwarder(
-    IHubContext<VoiceHub, IVoiceClient> hub,
+    IHubContext<VoiceHub, IVoiceHubClient> hub,
     ILogger<VoiceEventForwarder> log
 )
 {

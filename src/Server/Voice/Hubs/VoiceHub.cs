@@ -1,16 +1,13 @@
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Realtime;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Voice.Sessions;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.SignalR;
 
-namespace Jarvis.Server.Voice.Hubs;
+namespace Jarvis.Server.Voice;
 
 /// <summary><c>/hubs/voice</c>: receives speech and streams the spoken answer.</summary>
 [Authorize("device"), AllowScoped]
 internal sealed class VoiceHub(VoiceService sessionFactory, VoiceEventForwarder forwarder)
-    : Hub<IVoiceClient>,
+    : Hub<IVoiceHubClient>,
         IVoiceHub
 {
     private const string SessionKey = "voice";

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Realtime;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Voice.Hubs;
+namespace Jarvis.Server.Voice;
 
 internal static class VoiceHubSetup
 {

@@ -1,7 +1,6 @@
 using System.Runtime.ExceptionServices;
-using Jarvis.Server.Voice.Audio;
 
-namespace Jarvis.Server.Voice.Recognition;
+namespace Jarvis.Server.Voice;
 
 /// <summary>A transcript, its confidence from 0 to 1, and the engine that produced it.</summary>
 public sealed record RecognitionResult(string Text, double Confidence, string Engine);

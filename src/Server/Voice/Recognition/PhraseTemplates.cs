@@ -1,10 +1,9 @@
 using System.Globalization;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Voice.Sessions;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Voice.Recognition;
+namespace Jarvis.Server.Voice;
 
 /// <summary>
 /// The sentences that the embedded recognizer listens for, with slots for the names of guests, nodes and devices.

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
 
-namespace Jarvis.Server.Voice.Recognition;
+namespace Jarvis.Server.Voice;
 
 /// <summary>A libpocketsphinx decoder. Not thread-safe.</summary>
 internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid

@@ -1,13 +1,9 @@
 using System.Text.Json;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Servers;
-using Jarvis.Server.Voice.Synthesis;
 
-namespace Jarvis.Server.Voice.Recognition;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Speech-to-text by an HTTP server, such as Whisper.</summary>
 internal sealed class RemoteTranscriber(

@@ -1,6 +1,4 @@
-using Jarvis.Server.Voice.Audio;
-
-namespace Jarvis.Server.Voice.Recognition;
+namespace Jarvis.Server.Voice;
 
 /// <summary>
 /// One utterance in progress. The embedded recognizer decodes it as it arrives. A speech-to-text server, if configured,

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Voice.Recognition;
+namespace Jarvis.Server.Voice;
 
 /// <summary>
 /// The sentences that can be recognized: the phrase templates, with their slots filled by current names.

@@ -1,8 +1,8 @@
 using System.Text;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Voice.Recognition;
+namespace Jarvis.Server.Voice;
 
 /// <summary>
 /// A pool of embedded speech recognizers. Loading one is slow, so a new one is created only if no idle recognizer has

@@ -3,10 +3,9 @@ using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Voice.Audio;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Voice.Recognition;
+namespace Jarvis.Server.Voice;
 
 /// <summary>
 /// Client for openWakeWord over the Wyoming protocol, as used by Home Assistant. It detects “hey Jarvis” with voices

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Editing;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Voice.Servers;
+namespace Jarvis.Server.Voice;
 
 /// <summary>A speech-to-text or text-to-speech server.</summary>
 internal interface ISpeechServer

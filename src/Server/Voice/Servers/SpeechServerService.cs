@@ -1,10 +1,8 @@
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Voice.Servers;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Tests and changes the speech servers, one change at a time. A server is saved only if its test succeeds.</summary>
 internal sealed class SpeechServerService(

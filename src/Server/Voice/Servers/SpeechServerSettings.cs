@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Jarvis.Server.Voice.Servers;
+namespace Jarvis.Server.Voice;
 
 /// <summary>The API of a speech server. <c>Transcribe</c> is only for speech-to-text, and the last three only for text-to-speech.</summary>
 public enum SpeechApi

@@ -1,8 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Secrets;
 
-namespace Jarvis.Server.Voice.Servers;
+namespace Jarvis.Server.Voice;
 
 /// <summary>A speech server in use, with its client.</summary>
 internal sealed record ActiveSpeechServer(SpeechServerSettings Settings, bool HasKey, ISpeechServer Client);

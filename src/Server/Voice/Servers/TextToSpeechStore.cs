@@ -1,10 +1,8 @@
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Voice.Synthesis;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Voice.Servers;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Holds the text-to-speech server.</summary>
 internal sealed class TextToSpeechStore(

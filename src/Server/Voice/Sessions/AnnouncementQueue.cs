@@ -1,9 +1,8 @@
 using System.Threading.Channels;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Voice.Synthesis;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Notifications;
 
-namespace Jarvis.Server.Voice.Sessions;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Holds alerts and the results of background tool calls until a voice session can speak them.</summary>
 internal sealed class AnnouncementQueue(VoiceOutput output, ApprovalPrompter prompter, TimeProvider time)

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Voice.Sessions;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Asks the user of a voice session for the approvals that an answer requested.</summary>
 internal sealed class ApprovalPrompter(VoiceService service, VoiceUser user, FollowUpWindow followUp)

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Voice.Sessions;
+namespace Jarvis.Server.Voice;
 
 /// <summary>
 /// The period in which speech needs no wake phrase. It starts only after the assistant has finished speaking.

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Assistant.Chat;
+using Jarvis.Assistant.Chat;
 
-namespace Jarvis.Server.Voice.Sessions;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Holds the plan that was last read aloud to each user, which is the only one that a spoken "yes" confirms.</summary>
 internal sealed class SpokenPlans(TimeProvider time) : IPlanDelivery

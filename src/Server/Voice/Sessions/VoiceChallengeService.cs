@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Persistence;
 
-namespace Jarvis.Server.Voice.Sessions;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Two words shown in the web UI. Saying them next approves one tool call.</summary>
 public sealed record Challenge(string ApprovalId, string Words, DateTimeOffset ExpiresAt);

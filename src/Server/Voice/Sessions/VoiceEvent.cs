@@ -1,6 +1,4 @@
-using Jarvis.Server.Voice.Recognition;
-
-namespace Jarvis.Server.Voice.Sessions;
+namespace Jarvis.Server.Voice;
 
 /// <summary>The state of a voice session.</summary>
 public enum VoiceState

@@ -1,8 +1,7 @@
 using System.Threading.Channels;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Voice.Synthesis;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Voice.Sessions;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Sends the events and the synthesized speech of a voice session to its device.</summary>
 internal sealed class VoiceOutput(

@@ -1,11 +1,8 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Voice.Recognition;
-using Jarvis.Server.Voice.Synthesis;
+using Jarvis.Assistant.Chat;
 
-namespace Jarvis.Server.Voice.Sessions;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Transcribes the utterances of a voice session, sends them to the assistant and speaks the answers.</summary>
 internal sealed partial class VoiceResponder(

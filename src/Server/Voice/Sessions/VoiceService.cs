@@ -1,17 +1,12 @@
 using System.Collections.Concurrent;
 using System.Security.Claims;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Notifications.Outbox;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Recognition;
-using Jarvis.Server.Voice.Servers;
-using Jarvis.Server.Voice.Synthesis;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Voice.Sessions;
+namespace Jarvis.Server.Voice;
 
 /// <summary>The user and device of a voice session.</summary>
 internal sealed record VoiceUser(ClaimsPrincipal Principal, Caller.Operator Caller)

@@ -1,13 +1,10 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Recognition;
-using Jarvis.Server.Voice.Synthesis;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Notifications;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Voice.Sessions;
+namespace Jarvis.Server.Voice;
 
 /// <summary>
 /// The voice session of one device: processes its commands and microphone audio in order, and schedules the turns.

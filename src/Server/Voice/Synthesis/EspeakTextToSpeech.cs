@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Voice.Audio;
 
-namespace Jarvis.Server.Voice.Synthesis;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Text-to-speech with espeak-ng, which can pronounce any text but sounds robotic.</summary>
 internal sealed class EspeakTextToSpeech(string voice) : ITextToSpeech

@@ -1,7 +1,6 @@
 using System.Threading.Channels;
-using Jarvis.Server.Voice.Audio;
 
-namespace Jarvis.Server.Voice.Synthesis;
+namespace Jarvis.Server.Voice;
 
 /// <summary>
 /// Synthesizes one answer. The engine that starts it is used for the rest; if an engine fails or is slow, the next

@@ -2,10 +2,9 @@ using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Voice.Audio;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Voice.Synthesis;
+namespace Jarvis.Server.Voice;
 
 /// <summary>
 /// Streaming text-to-speech with the flite program. Starting the process takes longer than producing the first audio,

@@ -1,6 +1,4 @@
-using Jarvis.Server.Voice.Audio;
-
-namespace Jarvis.Server.Voice.Synthesis;
+namespace Jarvis.Server.Voice;
 
 /// <summary>A text-to-speech engine.</summary>
 internal interface ITextToSpeech

@@ -1,11 +1,10 @@
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Voice.Audio;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Caching.Memory;
 
-namespace Jarvis.Server.Voice.Synthesis;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Caches synthesized sentences in memory and on disk, so that repeats are instant and free.</summary>
 internal sealed class PhraseCache(DataFolder data, TimeProvider time) : IAsyncDisposable

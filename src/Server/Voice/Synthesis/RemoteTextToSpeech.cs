@@ -3,13 +3,10 @@ using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json.Nodes;
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Servers;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Voice.Synthesis;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Text-to-speech by an HTTP server.</summary>
 internal sealed class RemoteTextToSpeech(

@@ -1,9 +1,8 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text;
-using Jarvis.Server.Voice.Audio;
 
-namespace Jarvis.Server.Voice.Synthesis;
+namespace Jarvis.Server.Voice;
 
 /// <summary>
 /// Text-to-speech with libRHVoice, which sounds better than flite. It is in Debian's non-free section because its

@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Loop;
+using Jarvis.Assistant.Chat;
 
-namespace Jarvis.Server.Voice.Synthesis;
+namespace Jarvis.Server.Voice;
 
 /// <summary>Splits a streamed answer into sentences and converts each to speakable text.</summary>
 /// <param name="lowLatency">

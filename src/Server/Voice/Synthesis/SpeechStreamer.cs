@@ -1,9 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Threading.Channels;
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Sessions;
 
-namespace Jarvis.Server.Voice.Synthesis;
+namespace Jarvis.Server.Voice;
 
 /// <summary>
 /// Streams an answer as audio while it is still being generated. Sentences are sent in order, and the next two are

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Voice.Synthesis;
+namespace Jarvis.Server.Voice;
 
 /// <summary>A voice that a device can choose.</summary>
 public sealed record VoiceChoice(string Id, string Title);

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Cluster;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Ceph status. Ceph counts as installed only if a storage uses it or a Ceph fault is active.</summary>
 internal static class CephApi

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 
-namespace Jarvis.Simulator.Api.Cluster;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>The Ceph calls used around a node reboot: OSD flags and the ok-to-stop check.</summary>
 internal static class CephMaintenanceApi

@@ -1,7 +1,7 @@
 using System.Globalization;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Cluster;
+namespace Jarvis.Simulator.Api;
 
 internal sealed record ClusterLogEntry(DateTimeOffset At, uint Uid, long Pid, string Node, string User, string Message);
 

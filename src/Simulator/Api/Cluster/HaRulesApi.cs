@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Simulator.Engine.Ha;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Cluster;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>HA groups (before version 9) and HA rules (from version 9).</summary>
 internal static class HaRulesApi

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Cluster;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Historical metrics (rrddata) and the metrics export.</summary>
 internal static class MetricsApi

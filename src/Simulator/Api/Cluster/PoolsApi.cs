@@ -1,11 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Api.Routing;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
 
-namespace Jarvis.Simulator.Api.Cluster;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Resource pools.</summary>
 internal static class PoolsApi

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Simulator.Api.Cluster;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>The QDevice status; an empty object in a cluster without a QDevice, or on a node whose daemon is stopped.</summary>
 internal static class QDeviceApi

@@ -1,10 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Api.Nodes;
 using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Cluster;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>/cluster/resources: all resources, as of the last ten-second status update.</summary>
 internal static class ResourcesApi

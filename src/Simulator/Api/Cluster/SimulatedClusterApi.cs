@@ -3,10 +3,10 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Hosting;
 
-namespace Jarvis.Simulator.Api.Cluster;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>/version, /cluster/status and other cluster-wide endpoints.</summary>
 internal static class SimulatedClusterApi

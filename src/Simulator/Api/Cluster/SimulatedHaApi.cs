@@ -1,11 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Ha;
-using Jarvis.Simulator.Engine.Nodes;
 
-namespace Jarvis.Simulator.Api.Cluster;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>High availability: resources, manager status and migration requests.</summary>
 internal static class SimulatedHaApi

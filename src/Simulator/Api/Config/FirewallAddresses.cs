@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Net;
 using System.Text.RegularExpressions;
-using Jarvis.Simulator.Engine.Config;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Config;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Addresses in a firewall: IP addresses, networks, and references to aliases and IP sets.</summary>
 internal static partial class FirewallAddresses

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Simulator.Engine.Config;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Config;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>The options, aliases, IP sets and security groups of a firewall.</summary>
 internal static class FirewallApi

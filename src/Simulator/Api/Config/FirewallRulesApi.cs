@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Simulator.Engine.Config;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Config;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>The rules of a firewall or a security group, which are addressed by position.</summary>
 internal static partial class FirewallRulesApi

@@ -2,9 +2,9 @@ using System.Collections.Frozen;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Config;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Config;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Mappings of PCI devices, USB devices and directories. Every device and directory is assumed to exist.</summary>
 internal static class MappingsApi

@@ -1,10 +1,9 @@
 using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Simulator.Api.Routing;
-using Jarvis.Simulator.Engine.Config;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Config;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Copies a request's parameters to a configuration object, and writes such objects as JSON.</summary>
 internal static class Sections

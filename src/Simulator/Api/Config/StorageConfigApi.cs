@@ -1,10 +1,8 @@
 using System.Text.Json;
 using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Config;
-using Jarvis.Simulator.Engine.Storage;
 
-namespace Jarvis.Simulator.Api.Config;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>The storage configuration. Every server, path and pool is assumed to exist.</summary>
 internal static class StorageConfigApi

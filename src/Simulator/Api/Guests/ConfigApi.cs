@@ -1,10 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Api.Routing;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Guests;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Reads and updates a guest's configuration, and resizes and moves its disks.</summary>
 internal static class ConfigApi

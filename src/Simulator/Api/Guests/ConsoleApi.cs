@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Hosting;
 
-namespace Jarvis.Simulator.Api.Guests;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Issues console ports and tickets. <see cref="ConsoleSocket"/> serves the WebSocket.</summary>
 internal static class ConsoleApi

@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Guests;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>QEMU guest agent calls, and the IP addresses of containers.</summary>
 internal static class GuestAgentApi

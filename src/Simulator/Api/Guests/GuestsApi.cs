@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Guests;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>A node's guest lists and the current status of a guest.</summary>
 internal static class GuestsApi

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Simulator.Api.Guests;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Lists the CPU types that a VM can use.</summary>
 internal static class HardwareApi

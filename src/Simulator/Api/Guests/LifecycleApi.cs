@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Guests;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Creating, restoring, cloning and destroying guests.</summary>
 internal static class LifecycleApi

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Guests;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Guest migration and its preconditions.</summary>
 internal static class MigrateApi

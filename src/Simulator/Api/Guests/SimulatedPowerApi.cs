@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Simulator.Api.Guests;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Guest power operations. Each returns the UPID of its task.</summary>
 internal static class SimulatedPowerApi

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Guests;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Snapshots of a guest, with the pseudo entry "current" at the end.</summary>
 internal static class SnapshotsApi

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Faults;
 
-namespace Jarvis.Simulator.Api.Nodes;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Disks, SMART, ZFS and LVM of a node.</summary>
 internal static class DisksApi

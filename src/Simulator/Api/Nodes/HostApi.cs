@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Nodes;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>A node's packages, journal, clock, certificates and settings.</summary>
 internal static class HostApi

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Nodes;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>A node's interfaces; changes are staged until they are applied.</summary>
 internal static class NetworkApi

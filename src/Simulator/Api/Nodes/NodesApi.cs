@@ -2,10 +2,9 @@ using System.Globalization;
 using System.Text.Json;
 using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Hosting;
 
-namespace Jarvis.Simulator.Api.Nodes;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>/nodes and the live state of one node.</summary>
 internal static class NodesApi

@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Nodes;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>A node's APT repositories.</summary>
 internal static class RepositoriesApi

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Nodes;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>The system services of a node.</summary>
 internal static class ServicesApi

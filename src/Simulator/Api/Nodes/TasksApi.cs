@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Tasks;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Nodes;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Task lists of a node and of the cluster, task status and task logs.</summary>
 internal static class TasksApi

@@ -1,8 +1,4 @@
-using Jarvis.Simulator.Api.Cluster;
-using Jarvis.Simulator.Api.Nodes;
-using Jarvis.Simulator.Api.Storage;
-
-namespace Jarvis.Simulator.Api.Routing;
+namespace Jarvis.Simulator.Api;
 
 internal static partial class EndpointTable
 {

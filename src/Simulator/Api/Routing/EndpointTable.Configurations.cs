@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Api.Routing;
+namespace Jarvis.Simulator.Api;
 
 internal static partial class EndpointTable
 {

@@ -1,7 +1,4 @@
-using Jarvis.Simulator.Api.Cluster;
-using Jarvis.Simulator.Api.Guests;
-
-namespace Jarvis.Simulator.Api.Routing;
+namespace Jarvis.Simulator.Api;
 
 internal static partial class EndpointTable
 {

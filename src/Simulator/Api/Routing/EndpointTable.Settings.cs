@@ -1,6 +1,4 @@
-using Jarvis.Simulator.Api.Config;
-
-namespace Jarvis.Simulator.Api.Routing;
+namespace Jarvis.Simulator.Api;
 
 internal static partial class EndpointTable
 {

@@ -1,6 +1,6 @@
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Routing;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>All simulated endpoints, with their required privileges and their parameters.</summary>
 internal static partial class EndpointTable

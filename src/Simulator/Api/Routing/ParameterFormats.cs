@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using Jarvis.Simulator.Api.Config;
 
-namespace Jarvis.Simulator.Api.Routing;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Validates the named formats of string parameters and returns Proxmox's error messages.</summary>
 internal static partial class ParameterFormats

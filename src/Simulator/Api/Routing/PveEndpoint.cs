@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Simulator.Api.Routing;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Writes the value of <c>data</c>. If the handler writes nothing, the value is null.</summary>
 internal delegate void EndpointHandler(ApiCall call, Utf8JsonWriter data);

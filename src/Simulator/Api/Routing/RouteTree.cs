@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Api.Routing;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Finds the endpoint of a method and path; a last segment <c>{name*}</c> takes the rest of the path.</summary>
 internal sealed class RouteTree

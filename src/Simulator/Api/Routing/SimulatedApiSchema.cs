@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
 
-namespace Jarvis.Simulator.Api.Routing;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Generates the script of Proxmox's API viewer, which has the schema, from the endpoint table.</summary>
 internal static class SimulatedApiSchema

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Jarvis.Simulator.Api.Routing;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>The endpoint table describes Proxmox VE 9. These are the endpoints and parameters that older releases lack.</summary>
 internal static class VersionDifferences

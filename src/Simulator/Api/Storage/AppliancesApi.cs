@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 
-namespace Jarvis.Simulator.Api.Storage;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>The index of container templates, and downloads from it. Nothing is fetched from the network.</summary>
 internal static class AppliancesApi

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Storage;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Storage;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>vzdump on a node.</summary>
 internal static class BackupApi

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Storage;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>The guests of a backup job, and which of their volumes it includes.</summary>
 internal static partial class BackupJobVolumesApi

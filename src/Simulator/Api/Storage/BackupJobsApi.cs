@@ -1,11 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Api.Config;
-using Jarvis.Simulator.Engine.Config;
-using Jarvis.Simulator.Engine.Storage;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Storage;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Scheduled backup jobs.</summary>
 internal static class BackupJobsApi

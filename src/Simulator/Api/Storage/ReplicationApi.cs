@@ -2,9 +2,9 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Storage;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Storage;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Replication jobs and their status.</summary>
 internal static partial class ReplicationApi

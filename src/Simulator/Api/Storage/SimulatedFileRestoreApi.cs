@@ -2,9 +2,9 @@ using System.Buffers.Text;
 using System.Text;
 using System.Text.Json;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Storage;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Storage;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Single-file restore from Proxmox Backup Server storages.</summary>
 internal static class SimulatedFileRestoreApi

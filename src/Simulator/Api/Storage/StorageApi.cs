@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Storage;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Simulator.Api.Storage;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>The status of the storages on a node.</summary>
 internal static class StorageApi

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Simulator.Access;
 
-namespace Jarvis.Simulator.Api.Users;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Sign-in, permissions, roles and ACLs.</summary>
 internal static class AccessApi

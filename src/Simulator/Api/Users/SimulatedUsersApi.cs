@@ -1,8 +1,7 @@
 using System.Text.Json;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Api.Routing;
 
-namespace Jarvis.Simulator.Api.Users;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>Users and groups.</summary>
 internal static class SimulatedUsersApi

@@ -1,8 +1,7 @@
 using System.Text.Json;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Api.Routing;
 
-namespace Jarvis.Simulator.Api.Users;
+namespace Jarvis.Simulator.Api;
 
 /// <summary>A user's API tokens. The secret is returned only when it is generated.</summary>
 internal static class TokensApi

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Jarvis.Simulator.Engine.Config;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Configuration objects that share one digest, so a change to any of them changes the digest of all.</summary>
 internal sealed class ConfigList : List<ConfigSection>

@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Config;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>The options of one configuration object, such as a storage, a mapping or a firewall rule.</summary>
 internal sealed class ConfigSection : SortedDictionary<string, string>

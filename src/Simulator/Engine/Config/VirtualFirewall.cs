@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Config;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>The firewall configuration of the cluster, a node or a guest. It filters no traffic.</summary>
 internal sealed class VirtualFirewall

@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Writes what Jarvis's app discovery script prints in a guest.</summary>
 internal sealed class AppReportWriter(VirtualCluster cluster, VirtualGuest guest)

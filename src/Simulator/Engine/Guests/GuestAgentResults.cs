@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 internal sealed record VirtualGuestAddress(string Address, int Prefix, bool V6);
 

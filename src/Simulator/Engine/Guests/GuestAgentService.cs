@@ -1,6 +1,6 @@
 using Jarvis.Simulator.Faults;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>The QEMU guest agent, and the view from inside a guest that it reports.</summary>
 internal sealed class GuestAgentService(VirtualCluster cluster)

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Jarvis.Simulator.Faults;
 using Jarvis.Simulator.Scenarios;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>The versions of the apps on a guest's disk. Every image and community script has one newer version.</summary>
 /// <param name="MovedTags">The tags that point to the newer image.</param>

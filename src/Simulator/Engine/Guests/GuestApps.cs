@@ -2,7 +2,7 @@ using System.Globalization;
 using Jarvis.Simulator.Faults;
 using Jarvis.Simulator.Scenarios;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 internal enum AppCondition
 {

@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Jarvis.Simulator.Scenarios;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>
 /// Simulates the scripts with which Jarvis changes a guest. A script only installs the well-known packages that it names,

@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Remembers a running guest's memory size, software and snapshots, so that an experiment can be repeated.</summary>
 internal sealed class GuestCheckpoint(VirtualCluster cluster, VirtualGuest guest)

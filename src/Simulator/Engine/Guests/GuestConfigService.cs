@@ -1,8 +1,7 @@
 using System.Collections.Frozen;
-using Jarvis.Simulator.Engine.Storage;
 using Jarvis.Simulator.Faults;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Changes a guest's options and disks.</summary>
 internal sealed class GuestConfigService(VirtualCluster cluster)

@@ -1,7 +1,7 @@
 using Jarvis.Simulator.Faults;
 using static System.FormattableString;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>A guest's file systems, one on each disk, and the commands that measure, grow and trim them.</summary>
 internal sealed class GuestDiskSpace(VirtualCluster cluster, VirtualGuest guest)

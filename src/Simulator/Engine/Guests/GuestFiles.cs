@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using Jarvis.Simulator.Scenarios;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>A regular file in a guest. The mode is in octal.</summary>
 internal sealed record VirtualFile(

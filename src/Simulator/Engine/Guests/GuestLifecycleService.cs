@@ -1,8 +1,7 @@
 using System.Collections.Frozen;
 using System.Globalization;
-using Jarvis.Simulator.Engine.Storage;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Creates, clones and destroys guests.</summary>
 internal sealed class GuestLifecycleService(VirtualCluster cluster)

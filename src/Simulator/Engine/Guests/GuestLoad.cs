@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>
 /// A guest's metrics at one point in time. Sizes are in bytes, CPU is a fraction of the guest's vCPUs, and counters run

@@ -1,6 +1,6 @@
 using Jarvis.Simulator.Faults;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>The packages on a guest's disk. A snapshot saves this state, and a rollback restores it.</summary>
 internal enum PackageState

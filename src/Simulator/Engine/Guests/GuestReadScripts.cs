@@ -2,7 +2,7 @@ using System.Globalization;
 using System.IO.Enumeration;
 using System.Text;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Simulates the scripts with which Jarvis reads a guest's files and other facts, and probes ports.</summary>
 internal sealed class GuestReadScripts(VirtualCluster cluster, VirtualGuest guest)

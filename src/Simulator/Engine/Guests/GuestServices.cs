@@ -1,6 +1,6 @@
 using Jarvis.Simulator.Faults;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Simulates the services inside a guest. A name that is not one of its apps exists too, and fails with the guest.</summary>
 internal static class GuestServices

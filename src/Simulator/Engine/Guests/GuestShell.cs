@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Simulates a few common commands inside a guest. Any other command fails with "not found".</summary>
 internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)

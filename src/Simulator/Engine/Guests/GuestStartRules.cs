@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Simulator.Engine.Nodes;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Why a start fails: the task's error, and the line that the task logs before it.</summary>
 internal sealed record StartError(string Message, string? LogLine = null);

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>One session on a guest's text console: a shell in which root is already logged in.</summary>
 internal sealed class GuestTty(VirtualCluster cluster, VirtualGuest guest, bool isDisplay = false)

@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>
 /// A guest's load profile ("persona" in scenario files). Levels are fractions, and rates are mean bytes per second.

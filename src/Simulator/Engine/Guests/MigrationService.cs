@@ -1,8 +1,6 @@
 using System.Globalization;
-using Jarvis.Simulator.Engine.Nodes;
-using Jarvis.Simulator.Engine.Storage;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Checks and runs guest migrations.</summary>
 internal sealed class MigrationService(VirtualCluster cluster)

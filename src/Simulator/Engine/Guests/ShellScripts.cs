@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Evaluates the shell and PowerShell syntax with which a client passes text beyond ASCII as ASCII.</summary>
 internal static partial class ShellScripts

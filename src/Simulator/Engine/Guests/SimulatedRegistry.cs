@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>The digests of simulated images. Their algorithm is not a real one, so Jarvis asks no real registry about them.</summary>
 internal static class SimulatedRegistry

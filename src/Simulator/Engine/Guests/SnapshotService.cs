@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Creates, deletes and rolls back snapshots.</summary>
 internal sealed class SnapshotService(VirtualCluster cluster)

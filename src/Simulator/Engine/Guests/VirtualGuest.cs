@@ -1,9 +1,8 @@
 using System.Globalization;
-using Jarvis.Simulator.Engine.Tasks;
 using Jarvis.Simulator.Faults;
 using Jarvis.Simulator.Scenarios;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 internal enum GuestKind
 {

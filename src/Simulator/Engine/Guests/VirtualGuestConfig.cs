@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>A guest's configuration as Proxmox stores it: ordered keys, property strings, a digest, pending changes.</summary>
 internal sealed class VirtualGuestConfig

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>One volume of a guest, parsed from its property string.</summary>
 internal sealed record VirtualGuestDisk(string Slot, string Volume, long Size, string Options)

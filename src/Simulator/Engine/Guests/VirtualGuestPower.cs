@@ -1,8 +1,6 @@
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Nodes;
-using Jarvis.Simulator.Engine.Tasks;
 
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Starts, stops, reboots, suspends and resumes guests.</summary>
 internal sealed class VirtualGuestPower(VirtualCluster cluster)

@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Guests;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary><c>MissingStorages</c> has an entry for every other node; the entry is empty for a node that is allowed.</summary>
 internal sealed record VirtualMigrationCheck(

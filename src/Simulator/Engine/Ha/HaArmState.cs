@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Ha;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Disarms and arms HA. As in Proxmox, a request is queued, and the manager applies it only with quorum.</summary>
 internal sealed class HaArmState(VirtualCluster cluster)

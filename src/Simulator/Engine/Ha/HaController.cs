@@ -1,8 +1,6 @@
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Nodes;
 
-namespace Jarvis.Simulator.Engine.Ha;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>The HA manager's ten-second cycle: applies requested states, fences nodes and recovers their guests.</summary>
 internal sealed class HaController(VirtualCluster cluster)

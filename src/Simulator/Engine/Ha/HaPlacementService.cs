@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Simulator.Engine.Ha;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>The HA groups and rules, which decide where the HA manager places a resource.</summary>
 internal sealed class HaPlacementService(VirtualCluster cluster)

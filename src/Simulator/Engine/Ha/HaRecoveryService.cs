@@ -1,7 +1,6 @@
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Guests;
 
-namespace Jarvis.Simulator.Engine.Ha;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Moves the resources of a fenced node to other nodes, and applies the start failure policy there.</summary>
 internal sealed class HaRecoveryService(VirtualCluster cluster)

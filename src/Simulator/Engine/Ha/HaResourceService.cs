@@ -1,6 +1,4 @@
-using Jarvis.Simulator.Engine.Guests;
-
-namespace Jarvis.Simulator.Engine.Ha;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>The HA resources and their requested states.</summary>
 internal sealed class HaResourceService(VirtualCluster cluster)

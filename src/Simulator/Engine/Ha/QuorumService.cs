@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Ha;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Corosync's votes: which side of the cluster has quorum, and which nodes see each other.</summary>
 internal sealed class QuorumService(VirtualCluster cluster)

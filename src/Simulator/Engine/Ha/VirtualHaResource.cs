@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Ha;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>An HA-managed guest, with its requested state and its current state in the HA manager.</summary>
 internal sealed class VirtualHaResource

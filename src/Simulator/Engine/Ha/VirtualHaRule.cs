@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Ha;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>An HA rule: node affinity if it has <c>Nodes</c>, otherwise resource affinity.</summary>
 internal sealed record VirtualHaRule(string Id, IReadOnlyList<string> Resources)

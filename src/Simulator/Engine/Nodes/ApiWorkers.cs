@@ -1,6 +1,4 @@
-using Jarvis.Simulator.Engine.Guests;
-
-namespace Jarvis.Simulator.Engine.Nodes;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>A node's three API worker processes, as far as requests for a guest's status reveal them.</summary>
 internal sealed class ApiWorkers

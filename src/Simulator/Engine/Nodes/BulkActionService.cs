@@ -1,7 +1,4 @@
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Tasks;
-
-namespace Jarvis.Simulator.Engine.Nodes;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Starts, stops or migrates all guests of a node.</summary>
 internal sealed class BulkActionService(VirtualCluster cluster)

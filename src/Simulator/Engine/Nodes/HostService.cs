@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Jarvis.Simulator.Engine.Nodes;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>A node's operating system: packages, services, description and clock.</summary>
 internal sealed class HostService(VirtualCluster cluster)

@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Nodes;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Writes and reads the system journals of the nodes.</summary>
 internal sealed class JournalService(VirtualCluster cluster)

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Jarvis.Simulator.Scenarios;
 
-namespace Jarvis.Simulator.Engine.Nodes;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>The hardware and software inventory of a new node.</summary>
 internal static class NodeInventory

@@ -1,7 +1,6 @@
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Guests;
 
-namespace Jarvis.Simulator.Engine.Nodes;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Boots, shuts down, hangs and wakes nodes, and updates their cluster membership.</summary>
 internal sealed class NodeLifecycleService(VirtualCluster cluster)

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using Jarvis.Simulator.Faults;
 
-namespace Jarvis.Simulator.Engine.Nodes;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>
 /// Writes what Jarvis's <c>read-sensors.sh</c> would print on a node. Temperatures and fans follow the CPU load. A node

@@ -1,7 +1,6 @@
-using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Faults;
 
-namespace Jarvis.Simulator.Engine.Nodes;
+namespace Jarvis.Simulator.Engine;
 
 internal enum NodePower
 {

@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Nodes;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>One of Proxmox's standard package repositories, in a source file of its own.</summary>
 /// <param name="Handle">Such as <c>enterprise</c> or <c>ceph-squid-no-subscription</c>.</param>

@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Nodes;
+namespace Jarvis.Simulator.Engine;
 
 internal sealed class VirtualService(string name, string description)
 {

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.IO.Compression;
 using System.Text;
 
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>An entry of a backup. <c>Path</c> has no leading slash; <c>Type</c> is Proxmox's one-letter code.</summary>
 internal sealed record BackupTreeEntry(string Path, string Type, byte[]? Content = null);

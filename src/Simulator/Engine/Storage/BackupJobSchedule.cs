@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Follows schedules of the form <c>[weekdays] HH:MM</c>. Any other schedule runs daily at 02:30.</summary>
 internal static class BackupJobSchedule

@@ -1,7 +1,6 @@
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Guests;
 
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Stores the backup jobs and runs them on schedule.</summary>
 internal sealed class BackupJobScheduler(VirtualCluster cluster)

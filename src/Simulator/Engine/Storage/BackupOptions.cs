@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 internal sealed record BackupOptions
 {

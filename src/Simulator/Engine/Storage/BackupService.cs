@@ -1,10 +1,7 @@
 using System.Globalization;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Nodes;
-using Jarvis.Simulator.Engine.Tasks;
 
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Runs vzdump backups, restores and pruning.</summary>
 internal sealed class BackupService(VirtualCluster cluster)

@@ -1,7 +1,6 @@
-using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Faults;
 
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>The OSD flags and the recovery state of Ceph.</summary>
 internal sealed class CephState(VirtualCluster cluster)

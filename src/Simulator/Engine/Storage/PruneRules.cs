@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Applies a retention setting such as keep-last=3,keep-daily=7.</summary>
 internal static class PruneRules

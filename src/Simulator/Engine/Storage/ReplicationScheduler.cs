@@ -1,7 +1,6 @@
 using System.Globalization;
-using Jarvis.Simulator.Engine.Guests;
 
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Stores the replication jobs and runs them on schedule.</summary>
 internal sealed class ReplicationScheduler(VirtualCluster cluster)

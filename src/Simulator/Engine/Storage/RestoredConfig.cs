@@ -1,7 +1,6 @@
 using System.Globalization;
-using Jarvis.Simulator.Engine.Guests;
 
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Merges the parameters of a restore request into the configuration from a backup.</summary>
 internal static class RestoredConfig

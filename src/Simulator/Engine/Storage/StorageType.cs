@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>The options and content types of a storage type. Fixed options are required, and cannot be changed.</summary>
 internal sealed class StorageType(string name, string fixedOptions, string options, string content, string defaults)

@@ -1,7 +1,4 @@
-using Jarvis.Simulator.Engine.Config;
-using Jarvis.Simulator.Engine.Guests;
-
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>A vzdump schedule.</summary>
 internal sealed class VirtualBackupJob

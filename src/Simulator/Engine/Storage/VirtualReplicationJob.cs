@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Replicates a guest's volumes to another node. The ID has the form vmid-number.</summary>
 internal sealed class VirtualReplicationJob

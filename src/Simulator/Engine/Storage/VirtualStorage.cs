@@ -1,7 +1,6 @@
 using System.Globalization;
-using Jarvis.Simulator.Engine.Guests;
 
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>A storage from the cluster configuration, with its state on each node.</summary>
 internal sealed class VirtualStorage

@@ -1,6 +1,4 @@
-using Jarvis.Simulator.Engine.Guests;
-
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>
 /// A volume on a storage. Its content type is images, rootdir, iso, vztmpl, backup, snippets or import.

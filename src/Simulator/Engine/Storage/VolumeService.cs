@@ -1,7 +1,6 @@
 using System.Globalization;
-using Jarvis.Simulator.Engine.Guests;
 
-namespace Jarvis.Simulator.Engine.Storage;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Allocates, uploads, downloads and deletes storage volumes.</summary>
 internal sealed class VolumeService(VirtualCluster cluster)

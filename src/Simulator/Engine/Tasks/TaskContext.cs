@@ -1,7 +1,6 @@
 using System.Globalization;
-using Jarvis.Simulator.Engine.Guests;
 
-namespace Jarvis.Simulator.Engine.Tasks;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>The API that a running task uses to log, wait and finish.</summary>
 internal sealed class TaskContext(VirtualCluster cluster, VirtualTask task)

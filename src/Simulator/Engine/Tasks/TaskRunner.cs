@@ -1,7 +1,4 @@
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Nodes;
-
-namespace Jarvis.Simulator.Engine.Tasks;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>Starts, lists and stops the worker tasks of all nodes.</summary>
 internal sealed class TaskRunner(VirtualCluster cluster)

@@ -1,4 +1,4 @@
-namespace Jarvis.Simulator.Engine.Tasks;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>A Proxmox worker task, with its log and exit status.</summary>
 internal sealed class VirtualTask(VirtualUpid upid, DateTimeOffset started)

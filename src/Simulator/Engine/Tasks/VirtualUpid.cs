@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Simulator.Engine.Tasks;
+namespace Jarvis.Simulator.Engine;
 
 /// <summary>
 /// A Proxmox task ID: node, process ID, process start in jiffies since boot, start time in Unix seconds, type, object

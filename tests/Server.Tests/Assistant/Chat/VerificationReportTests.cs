@@ -1,11 +1,9 @@
+using Jarvis.Assistant.Chat;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Mcp;
 using ModelContextProtocol.Protocol;
 
-namespace Jarvis.Server.Tests.Assistant;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>What the built-in assistant says, and what models and MCP clients are told, about a completed change.</summary>
 public sealed class VerificationReportTests

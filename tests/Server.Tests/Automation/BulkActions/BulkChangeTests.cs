@@ -1,13 +1,13 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Consistency;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Automation.Bulk;
+namespace Jarvis.Server.Tests.Automation.BulkActions;
 
 public sealed class BulkChangeTests(ITestOutputHelper output)
 {

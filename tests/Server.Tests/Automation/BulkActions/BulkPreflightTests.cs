@@ -1,6 +1,6 @@
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Automation.Bulk;
+namespace Jarvis.Server.Tests.Automation.BulkActions;
 
 public sealed class BulkPreflightTests
 {

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Automation.Bulk;
+namespace Jarvis.Server.Tests.Automation.BulkActions;
 
 public sealed class BulkToolsTests(SharedServers shared) : IClassFixture<SharedServers>
 {

@@ -1,4 +1,4 @@
-using Jarvis.Server.Tests.Automation.GuestUpdates;
+using Jarvis.Server.Tests.Maintenance.Updates;
 using Jarvis.Server.Tests.Operations;
 using static Jarvis.Server.Tests.Automation.Jobs.JobTestSupport;
 

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Tests.Cli;
-using Jarvis.Server.Tests.Clusters.Registry;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Server.Cli;
 using Jarvis.Simulator;
 using static Jarvis.Server.Tests.Automation.Jobs.JobTestSupport;
 

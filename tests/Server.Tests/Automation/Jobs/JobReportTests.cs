@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Tests.Automation.GuestUpdates;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Automation.Schedules;
-using Jarvis.Server.Tests.Gate;
+using Jarvis.Server.Tests.Gate.Hosting;
+using Jarvis.Server.Tests.Maintenance.Updates;
 using Jarvis.Server.Tests.Operations;
 using static Jarvis.Server.Tests.Automation.Jobs.JobTestSupport;
 using RunResult = Jarvis.Safety.RunResult;
@@ -284,7 +284,7 @@ public sealed class JobReportTests
             ("lab1", "guest/102", "admin"),
             (notification.Cluster, notification.Target, notification.Requester)
         );
-        Assert.True(notification.IsVisibleTo("olga", Jarvis.Safety.Role.Operator));
+        Assert.True(notification.IsVisibleTo("olga", Safety.Role.Operator));
         Assert.Null(EventAudience.Everyone.Filter(row)!.Event.Data);
     }
 

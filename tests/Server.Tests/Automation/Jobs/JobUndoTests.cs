@@ -1,13 +1,12 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
 using Jarvis.Server.Mcp;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Automation.GuestUpdates;
 using Jarvis.Server.Tests.Automation.Schedules;
-using Jarvis.Server.Tests.Backups.Deletion;
+using Jarvis.Server.Tests.Maintenance.Backups;
+using Jarvis.Server.Tests.Maintenance.Updates;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,11 +1,11 @@
 using System.Text.Json;
+using Jarvis.Automation.Jobs;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Jobs;
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 using static Jarvis.Server.Tests.Automation.Jobs.JobTestSupport;
 
 namespace Jarvis.Server.Tests.Automation.Jobs;

@@ -1,11 +1,11 @@
 using System.Net;
-using Jarvis.Server.Assistant.StandingRequests;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.HealthChecks.Reports;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Assistant.Chat;
+using Jarvis.Automation.Schedules;
+using Jarvis.Monitoring.Reports;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Notifications;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,5 +1,5 @@
+using Jarvis.Automation.Schedules;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Schedules;
 
 namespace Jarvis.Server.Tests.Automation.Schedules;
 

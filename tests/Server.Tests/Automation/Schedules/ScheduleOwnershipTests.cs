@@ -1,7 +1,7 @@
 using System.Net;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Automation.Schedules;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Data.Sqlite;
 using static Jarvis.Server.Tests.Automation.Schedules.ScheduleTestSupport;

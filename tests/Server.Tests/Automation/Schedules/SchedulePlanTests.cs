@@ -1,6 +1,5 @@
 using System.Text.Json;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Clusters.Privileges;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using static Jarvis.Server.Tests.Automation.Schedules.ScheduleTestSupport;
 

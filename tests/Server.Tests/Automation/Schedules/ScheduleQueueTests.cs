@@ -1,6 +1,6 @@
 using System.Net;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Events;
+using Jarvis.Automation.Schedules;
+using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Operations;
 using static Jarvis.Server.Tests.Automation.Schedules.ScheduleTestSupport;
 

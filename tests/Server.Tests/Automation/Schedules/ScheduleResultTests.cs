@@ -1,5 +1,5 @@
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Notifications.Routing;
+using Jarvis.Automation.Schedules;
+using Jarvis.Connections.Notifications;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Operations;
 

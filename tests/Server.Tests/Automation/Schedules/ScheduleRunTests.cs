@@ -1,10 +1,11 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Tests.Clusters.Identity;
+using Jarvis.Automation.Schedules;
+using Jarvis.Connections.Notifications;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Automation.Schedules;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;

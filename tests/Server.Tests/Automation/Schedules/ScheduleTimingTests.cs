@@ -1,7 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Automation.Schedules;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Tests.Automation.Schedules;
 

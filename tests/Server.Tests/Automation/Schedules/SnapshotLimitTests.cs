@@ -1,7 +1,7 @@
 using System.Text.Json;
+using Jarvis.Automation.Schedules;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;

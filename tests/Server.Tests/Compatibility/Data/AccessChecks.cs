@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using System.Web;
-using Jarvis.Server.Tests.Auth.SecondFactors;
+using Jarvis.Server.Tests.Platform.Auth;
 
 namespace Jarvis.Server.Tests.Compatibility.Data;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Tests.Automation.Power;
+using Jarvis.Server.Tests.Maintenance.Power;
 using Jarvis.Simulator;
 
 namespace Jarvis.Server.Tests.Compatibility.Data;

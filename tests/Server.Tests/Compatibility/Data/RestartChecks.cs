@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using Jarvis.Simulator;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Server.Tests.Compatibility.Data;
 

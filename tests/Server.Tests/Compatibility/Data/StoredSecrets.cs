@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Tests.Cli;
+using Jarvis.Server.Tests.Server.Cli;
 
 namespace Jarvis.Server.Tests.Compatibility.Data;
 

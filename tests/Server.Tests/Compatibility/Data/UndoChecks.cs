@@ -4,7 +4,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Jarvis.Simulator;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Server.Tests.Compatibility.Data;
 

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 using Jarvis.Simulator.Frigate;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Cameras;
+namespace Jarvis.Server.Tests.Connections.Cameras;
 
 /// <summary>The full server, connected to a simulated Frigate through the settings API.</summary>
 internal sealed class CameraRig : IAsyncDisposable

@@ -1,12 +1,11 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Gate;
+using Jarvis.Server.Tests.Gate.Hosting;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Frigate;
 
-namespace Jarvis.Server.Tests.Cameras;
+namespace Jarvis.Server.Tests.Connections.Cameras;
 
 [WithWorkers(WorkerGroups.Assistant | WorkerGroups.Home)]
 public sealed class CameraToolsTests

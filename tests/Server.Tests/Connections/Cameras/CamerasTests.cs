@@ -1,8 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Cameras;
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Events;
+using Jarvis.Connections.Cameras;
+using Jarvis.Platform.Events;
 using Jarvis.Simulator.Frigate;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -11,7 +10,7 @@ using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
-namespace Jarvis.Server.Tests.Cameras;
+namespace Jarvis.Server.Tests.Connections.Cameras;
 
 /// <summary>Cameras polled over HTTP, without an MQTT broker.</summary>
 [WithWorkers(WorkerGroups.All)]

@@ -3,15 +3,14 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Tests.Cameras.Streaming;
+using Jarvis.Connections.Cameras;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Time.Testing;
 using MQTTnet;
 using MQTTnet.Exceptions;
 
-namespace Jarvis.Server.Tests.Cameras;
+namespace Jarvis.Server.Tests.Connections.Cameras;
 
 /// <summary>Frigate events through a real MQTT broker, with TLS and a password.</summary>
 [Collection(nameof(CameraMemoryTestGroup))]

@@ -2,11 +2,11 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Connections.Notifications;
 using MQTTnet;
 
-namespace Jarvis.Server.Tests.Cameras;
+namespace Jarvis.Server.Tests.Connections.Cameras;
 
 /// <summary>A Mosquitto broker with a self-signed certificate and a password. It can be killed and restarted.</summary>
 internal sealed class Mosquitto : IAsyncDisposable

@@ -1,7 +1,7 @@
+using Jarvis.Maintenance.Backups;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Inventory;
 
-namespace Jarvis.Server.Tests.Clusters;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class BackupFileTests
 {

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.SignalR.Client;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture<SharedServers>

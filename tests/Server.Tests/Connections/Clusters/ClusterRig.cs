@@ -2,15 +2,15 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Threading.Channels;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Realtime;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Simulator;
 using MessagePack;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.SignalR.Client;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>
 /// The server, polling simulated clusters in memory. All of them use the server's fake clock.

@@ -1,6 +1,6 @@
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Server.Tests.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Clusters;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>The rigs must not turn a slow response on a busy machine into an outage on the fake clock.</summary>
 public sealed class ClusterRigTests

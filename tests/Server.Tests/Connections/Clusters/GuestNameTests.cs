@@ -1,7 +1,7 @@
-using Jarvis.Server.Tests.Backups.Deletion;
+using Jarvis.Server.Tests.Maintenance.Backups;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Clusters;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>Guests keep their names when Proxmox no longer reports them.</summary>
 public sealed class GuestNameTests

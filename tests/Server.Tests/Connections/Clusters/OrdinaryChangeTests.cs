@@ -1,11 +1,11 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Tests.Backups.Deletion;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Maintenance.Backups;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Clusters;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>Changes that an administrator makes in Proxmox, including the options of Proxmox VE 9.3.</summary>
 [WithWorkers(WorkerGroups.Incidents | WorkerGroups.Backups)]
@@ -41,7 +41,7 @@ public sealed class OrdinaryChangeTests
         var ended = await rig.WaitForIncidentAsync("node/pve2", i => !i.IsOpen, step: 5);
 
         Assert.Equal("Restart pvestatd on pve2", incident.Proposal!.Description);
-        Assert.Equal(Jarvis.Server.Monitoring.Incidents.IncidentState.Resolved, ended.State);
+        Assert.Equal(IncidentState.Resolved, ended.State);
     }
 
     [Fact]

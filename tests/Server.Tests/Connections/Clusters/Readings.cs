@@ -1,8 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Tests.Clusters;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>Builders for Proxmox responses.</summary>
 internal static class Readings
@@ -73,7 +72,7 @@ internal static class Readings
         };
 
     public static ClusterReading Reading(double seconds, params ClusterResource[] rows) =>
-        new(Start.AddSeconds(seconds), rows, null, null, new Dictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus>());
+        new(Start.AddSeconds(seconds), rows, null, null, new Dictionary<string, LiveNodeStatus>());
 
     public static ClusterReading WithStatus(this ClusterReading reading, params (string Node, bool Online)[] nodes) =>
         reading with

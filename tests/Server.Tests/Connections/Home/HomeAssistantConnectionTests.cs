@@ -1,13 +1,11 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Home;
-using Jarvis.Server.Home.HomeAssistant;
-using Jarvis.Server.Home.Presence;
+using Jarvis.Connections.Home;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.HomeAssistant;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Home;
+namespace Jarvis.Server.Tests.Connections.Home;
 
 [WithWorkers(WorkerGroups.Home)]
 public sealed class HomeAssistantConnectionTests

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Home;
+using Jarvis.Connections.Home;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Home;
+namespace Jarvis.Server.Tests.Connections.Home;
 
 [WithWorkers(WorkerGroups.Assistant | WorkerGroups.Hosts | WorkerGroups.Home)]
 public sealed class HomeToolsTests(SharedServers shared) : IClassFixture<SharedServers>

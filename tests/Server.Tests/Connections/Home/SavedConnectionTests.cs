@@ -3,7 +3,7 @@ using Jarvis.Simulator.HomeAssistant;
 using static System.Net.Http.HttpMethod;
 using static System.Net.HttpStatusCode;
 
-namespace Jarvis.Server.Tests.Home;
+namespace Jarvis.Server.Tests.Connections.Home;
 
 /// <summary>The Test buttons of Home Assistant and Frigate.</summary>
 [WithWorkers(WorkerGroups.Home)]

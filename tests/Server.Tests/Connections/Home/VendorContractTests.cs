@@ -1,9 +1,9 @@
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Connections.Cameras;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Frigate;
 
-namespace Jarvis.Server.Tests.Home;
+namespace Jarvis.Server.Tests.Connections.Home;
 
 public sealed class VendorContractTests
 {

@@ -1,12 +1,11 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Connections.Hosts;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace Jarvis.Server.Tests.Hosts;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>The server with one node backed by a real SSH server, and other nodes without SSH settings.</summary>
 internal sealed class SshRig : IAsyncDisposable

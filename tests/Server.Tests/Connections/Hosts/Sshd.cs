@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
-using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Tests.Hosts;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>
 /// An OpenSSH server on the loopback interface, with its own keys, that accepts the user who runs the tests. A folder

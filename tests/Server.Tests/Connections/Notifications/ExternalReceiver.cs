@@ -3,7 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
 
-namespace Jarvis.Server.Tests.Notifications;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 /// <summary>
 /// Runs a third-party receiver as a separate process: a mail server, a push service with its browser, or an MQTT

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
-namespace Jarvis.Server.Tests.Notifications;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 /// <summary>A recorded HTTP request.</summary>
 internal sealed record WebhookRequest(string Method, string Path, IHeaderDictionary Headers, JsonNode? Body);

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Notifications;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 /// <summary>Loopback ports for programs that cannot pick a free port themselves.</summary>
 internal static class Loopback

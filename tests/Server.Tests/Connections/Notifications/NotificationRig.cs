@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Notifications;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 /// <summary>
 /// A server with helpers to configure notifications as an administrator, and to post the events that monitoring would

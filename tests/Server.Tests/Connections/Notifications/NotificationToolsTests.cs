@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Notifications;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 [WithWorkers(WorkerGroups.Notifications)]
 public sealed class NotificationToolsTests

@@ -2,7 +2,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace Jarvis.Server.Tests.Notifications;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 /// <summary>Writes a private CA and a loopback certificate signed by it to PEM files.</summary>
 internal sealed class PrivateCa

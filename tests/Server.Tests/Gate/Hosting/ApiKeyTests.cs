@@ -3,10 +3,10 @@ using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
+using Jarvis.Platform.Auth;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 public sealed class ApiKeyTests(SharedServers shared) : IClassFixture<SharedServers>
 {
@@ -366,7 +366,7 @@ public sealed class ApiKeyTests(SharedServers shared) : IClassFixture<SharedServ
             },
             admin
         );
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "KEY_TAKEN", duplicate);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "KEY_TAKEN", duplicate);
         Assert.DoesNotContain(
             secret,
             (await KeywordTests.GetJsonAsync(server, "/api/keys", admin)).GetRawText(),

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>Which changes in Proxmox end a pending approval.</summary>
 public sealed class ApprovalRenewalTests

@@ -1,8 +1,8 @@
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 [WithWorkers(WorkerGroups.Other)]
 public sealed class AuditRetentionTests

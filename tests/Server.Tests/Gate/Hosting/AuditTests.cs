@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
+using Jarvis.Platform.Auth;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 public sealed class AuditTests(SharedServers shared) : IClassFixture<SharedServers>
 {

@@ -1,12 +1,11 @@
 using System.Net;
+using Jarvis.Connections.Clusters;
+using Jarvis.Gate.Hosting;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Tests.Cli;
+using Jarvis.Server.Tests.Server.Cli;
 using Jarvis.Simulator;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class ConfigurationWarningTests

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 [Trait(TestLevel.Name, TestLevel.Long)]
 public sealed class CrashRecoveryTests

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>The safety gate while the accounts database cannot be opened.</summary>
 public sealed class EmergencyGateTests
@@ -75,7 +75,7 @@ public sealed class EmergencyGateTests
             new { password = "wrong", reason = "the database is gone" },
             session.Access
         );
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_WRONG", wrong);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_WRONG", wrong);
         using var correct = await restarted.SendAsync(
             HttpMethod.Post,
             "/api/break-glass",

@@ -2,15 +2,13 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Automation.GuestChanges;
-using Jarvis.Server.Tests.Gate.OAuth;
-using Jarvis.Server.Tests.Mcp;
+using Jarvis.Server.Tests.Maintenance.GuestChanges;
 using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Tests.Server.Mcp;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>File content reaches a hosted model or an API key only after a user has agreed.</summary>
 [WithWorkers(WorkerGroups.Incidents | WorkerGroups.Assistant | WorkerGroups.Automation)]

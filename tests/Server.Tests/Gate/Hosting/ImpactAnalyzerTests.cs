@@ -1,13 +1,13 @@
 using System.Text;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Gate.Hosting;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Tests.Clusters.Registry;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 public sealed class ImpactAnalyzerTests
 {

@@ -1,12 +1,12 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Tests.Cli;
+using Jarvis.Gate.Hosting;
+using Jarvis.Server.Tests.Server.Cli;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class KeywordTests
@@ -190,6 +190,6 @@ public sealed class KeywordTests
     )
     {
         using var response = await server.SendAsync(HttpMethod.Put, "/api/keyword", body, bearer);
-        await Problem.AssertAsync(status, code, response);
+        await ProblemResponse.AssertAsync(status, code, response);
     }
 }

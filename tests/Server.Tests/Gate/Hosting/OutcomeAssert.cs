@@ -1,16 +1,15 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Jarvis.Assistant.Chat;
+using Jarvis.Automation.Schedules;
+using Jarvis.Connections.Clusters;
+using Jarvis.Gate.Hosting;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Gate.Endpoints;
 using Jarvis.Server.Mcp;
-using Jarvis.Server.Messaging.Buttons;
+using Jarvis.Server.Messaging;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>Renders a stored run as each surface does.</summary>
 internal static class OutcomeAssert

@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Assistant.Memory;
+using Jarvis.Server.Tests.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>
 /// The redactor cannot tell Jarvis's sentences from the text that they quote. So a sentence must not look like a secret,

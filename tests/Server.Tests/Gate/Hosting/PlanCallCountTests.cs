@@ -4,7 +4,7 @@ using System.Text.Json;
 using Jarvis.Server.Tests.Operations;
 using static Jarvis.Server.Tests.Automation.Jobs.JobTestSupport;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>A plan reads each fact once, and never takes one from an earlier plan.</summary>
 public sealed class PlanCallCountTests

@@ -1,13 +1,12 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Apps;
-using Jarvis.Server.Tests.Automation.GuestUpdates;
-using Jarvis.Server.Tests.Clusters.ProxmoxApi;
-using Jarvis.Server.Tests.Hosts;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Maintenance.Apps;
+using Jarvis.Server.Tests.Maintenance.Updates;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Tests.Operations.Packages;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>Plans for ci (104) and cache (103), which provide the storage of web (100) and have a running task.</summary>
 [WithWorkers(

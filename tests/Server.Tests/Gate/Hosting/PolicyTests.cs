@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Auth.Accounts;
+using Jarvis.Platform.Auth;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 public sealed class PolicyTests(SharedServers shared) : IClassFixture<SharedServers>
 {

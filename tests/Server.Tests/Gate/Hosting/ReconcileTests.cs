@@ -1,9 +1,9 @@
+using Jarvis.Gate.Hosting;
 using Jarvis.Safety;
-using Jarvis.Server.Gate;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 public sealed class ReconcileTests
 {

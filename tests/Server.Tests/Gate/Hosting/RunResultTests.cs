@@ -1,16 +1,16 @@
 using System.Net;
 using System.Reflection;
+using Jarvis.Assistant.Chat;
+using Jarvis.Automation.Schedules;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Mcp;
-using Jarvis.Server.Messaging.Buttons;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Server.Messaging;
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 [WithWorkers(WorkerGroups.Notifications | WorkerGroups.Assistant | WorkerGroups.Automation)]
 public sealed class RunResultTests

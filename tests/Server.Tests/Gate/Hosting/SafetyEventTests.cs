@@ -1,13 +1,13 @@
 using System.Text.Json;
+using Jarvis.Connections.Notifications;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Tests.Events;
+using Jarvis.Server.Tests.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 public sealed class SafetyEventTests
 {

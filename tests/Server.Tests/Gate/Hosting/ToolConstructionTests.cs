@@ -1,8 +1,7 @@
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>The server constructs these services on first use, so its start does not reveal a missing dependency or a cycle.</summary>
 public sealed class ToolConstructionTests

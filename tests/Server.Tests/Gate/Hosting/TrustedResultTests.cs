@@ -1,14 +1,13 @@
 using System.Net;
-using Jarvis.Server.Backups.Pbs;
-using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>Jarvis's own figures and verdicts do not taint. Each field that quotes text from outside does.</summary>
 [WithWorkers(WorkerGroups.Incidents | WorkerGroups.Backups)]

@@ -1,16 +1,15 @@
 using System.Net;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Notifications;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Events;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Tests.Events;
 using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Tests.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>A script with a YELLOW key runs without approvals until it reads untrusted text.</summary>
 [WithWorkers(WorkerGroups.AllButMonitor)]

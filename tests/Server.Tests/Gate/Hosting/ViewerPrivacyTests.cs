@@ -1,14 +1,14 @@
 using System.Net;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Events;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.Tests.Auth;
-using Jarvis.Server.Tests.Events;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Events;
+using Jarvis.Safety;
 using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Tests.Platform.Auth;
+using Jarvis.Server.Tests.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Gate;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>A viewer sees no other user's sign-ins, no key names, no spending and no passwords in notes.</summary>
 [WithWorkers(WorkerGroups.AllButMonitor)]
@@ -131,8 +131,8 @@ public sealed class ViewerPrivacyTests
     {
         var error = new ProviderException("Claude", ProviderErrorKind.Budget, "1.99 USD of 2.00 USD is spent.");
 
-        Assert.Equal(error.Message, ModelSelector.DescribeError(error, Jarvis.Safety.Role.Operator));
-        Assert.Equal("Claude is currently unavailable.", ModelSelector.DescribeError(error, Jarvis.Safety.Role.Viewer));
+        Assert.Equal(error.Message, ModelSelector.DescribeError(error, Role.Operator));
+        Assert.Equal("Claude is currently unavailable.", ModelSelector.DescribeError(error, Role.Viewer));
     }
 
     private static async Task<SignedInUser> SignInViewerAsync(TestServer server)

@@ -1,16 +1,12 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Alerts;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Tests.Monitoring;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 [WithWorkers(WorkerGroups.Apps)]
 public sealed class AppAlertTests

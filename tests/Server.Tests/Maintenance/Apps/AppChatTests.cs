@@ -1,11 +1,12 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Server.Tests.Assistant.Chat;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Scenarios;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 /// <summary>Immich is a Compose project in db (102), which also has a container named like the guest web.</summary>
 [WithWorkers(WorkerGroups.Assistant | WorkerGroups.Apps)]
@@ -159,7 +160,7 @@ public sealed class AppChatTests
         Assert.DoesNotContain('\u001b', prompts[1]);
         Assert.Contains("restart_app", ListTools(answer), StringComparison.Ordinal);
         await rig.RefreshAppsAsync(100);
-        Assert.Equal(Jarvis.Server.Apps.AppState.Stopped, (await rig.GetAppAsync(100, "shop")).State);
+        Assert.Equal(AppState.Stopped, (await rig.GetAppAsync(100, "shop")).State);
     }
 
     private static async Task<ToolRig> StartAsync((string Key, string Value)[] settings, AppSpec[]? apps = null)

@@ -1,15 +1,13 @@
 using System.Net;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 [WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class AppDiscoveryTests
@@ -186,7 +184,7 @@ public sealed class AppDiscoveryTests
             [("Demo:Scenario", "homelab")],
             workers: WorkerGroups.Monitor
         );
-        var clusters = server.Services.GetRequiredService<Jarvis.Server.Clusters.State.LiveClusters>();
+        var clusters = server.Services.GetRequiredService<LiveClusters>();
         AppList list;
         do
         {

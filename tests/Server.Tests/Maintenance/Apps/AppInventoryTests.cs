@@ -1,9 +1,8 @@
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Storage;
+using Jarvis.Maintenance.Apps;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 [WithWorkers(WorkerGroups.Apps)]
 public sealed class AppInventoryTests

@@ -1,9 +1,8 @@
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Auth.Accounts;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.Auth;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 [WithWorkers(WorkerGroups.Apps)]
 public sealed class AppLogAccessTests

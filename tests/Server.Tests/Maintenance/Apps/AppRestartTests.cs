@@ -1,6 +1,6 @@
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 [WithWorkers(WorkerGroups.Apps)]
 public sealed class AppRestartTests

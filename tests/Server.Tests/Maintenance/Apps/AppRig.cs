@@ -1,12 +1,11 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Clusters.Actions;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 /// <summary>App discovery on the first cluster of a <see cref="ToolRig"/>.</summary>
 internal static class AppRig

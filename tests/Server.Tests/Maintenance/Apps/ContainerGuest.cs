@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.RealPrograms;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 /// <summary>
 /// A stand-in for a container guest, with real Podman, runc, BusyBox and OpenRC in its own namespaces. See

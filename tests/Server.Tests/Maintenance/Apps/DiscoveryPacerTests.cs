@@ -1,6 +1,6 @@
-using Jarvis.Server.Apps.Discovery;
+using Jarvis.Maintenance.Apps;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 public sealed class DiscoveryPacerTests
 {

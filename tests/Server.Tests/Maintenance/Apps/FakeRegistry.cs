@@ -1,15 +1,13 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Apps.Images;
-using Jarvis.Server.Tests.WebAccess;
-using Jarvis.Server.WebAccess;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.WebAccess;
+using Jarvis.Server.Tests.Platform.WebAccess;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 /// <summary>An <see cref="ImageChecker"/> behind the real egress rules, and a scripted registry on loopback.</summary>
 internal sealed class FakeRegistry : IAsyncDisposable

@@ -1,10 +1,7 @@
+using Jarvis.Maintenance.Apps;
 using Jarvis.Safety;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Catalog;
-using Jarvis.Server.Apps.Commands;
-using Jarvis.Server.Apps.Discovery;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 public sealed class GuestReportTests
 {

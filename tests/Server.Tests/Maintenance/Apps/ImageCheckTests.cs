@@ -1,10 +1,9 @@
 using System.Globalization;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Images;
+using Jarvis.Maintenance.Apps;
 using Microsoft.AspNetCore.Http;
-using static Jarvis.Server.Tests.Apps.FakeRegistry;
+using static Jarvis.Server.Tests.Maintenance.Apps.FakeRegistry;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 public sealed class ImageCheckTests
 {

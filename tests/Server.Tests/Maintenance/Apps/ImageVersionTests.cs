@@ -1,11 +1,10 @@
 using System.Text.Json;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Images;
+using Jarvis.Maintenance.Apps;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Apps.FakeRegistry;
+using static Jarvis.Server.Tests.Maintenance.Apps.FakeRegistry;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 /// <summary>An image with a fixed version is up to date only if the registry's tags say so.</summary>
 [WithWorkers(WorkerGroups.Apps)]

@@ -1,10 +1,8 @@
 using System.Net;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Suggestions;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 /// <summary>Gives simulated guests suggestions: a trial of any address but loopback passes without a request.</summary>
 internal sealed class LoopbackCheckTrial(ServiceProber prober, ISimulatedServices simulated) : ICheckTrial

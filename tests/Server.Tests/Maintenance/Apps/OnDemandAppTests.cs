@@ -1,9 +1,9 @@
 using System.Text.Json;
-using Jarvis.Server.Apps;
+using Jarvis.Maintenance.Apps;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 [WithWorkers(WorkerGroups.Apps)]
 public sealed class OnDemandAppTests

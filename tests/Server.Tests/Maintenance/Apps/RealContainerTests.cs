@@ -1,8 +1,7 @@
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Discovery;
+using Jarvis.Maintenance.Apps;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 /// <summary>The real script and commands, over OpenSSH, against Podman, the Docker CLI and OpenRC.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

@@ -1,8 +1,7 @@
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Images;
+using Jarvis.Maintenance.Apps;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 /// <summary>Image checks against Podman, the Docker CLI and Debian's registry.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

@@ -1,7 +1,7 @@
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.RealPrograms;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 /// <summary>Debian's <c>docker-registry</c> on loopback, over HTTP. A guest reaches it if it shares the test's network.</summary>
 internal sealed class RealRegistry : IAsyncDisposable

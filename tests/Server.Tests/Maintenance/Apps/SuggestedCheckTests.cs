@@ -1,14 +1,13 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.Auth;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Notifications;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Apps;
+namespace Jarvis.Server.Tests.Maintenance.Apps;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class SuggestedCheckTests
@@ -33,7 +32,7 @@ public sealed class SuggestedCheckTests
             Describe(await ListAsync())
         );
 
-        await rig.Cluster.Server.AddAccountAsync("vera", Jarvis.Server.Auth.Accounts.AccountRole.Viewer, TestServer.Password);
+        await rig.Cluster.Server.AddAccountAsync("vera", AccountRole.Viewer, TestServer.Password);
         var viewer = await rig.Cluster.Server.SignInAsync("vera");
         using var refusal = await rig.Cluster.RequestAsync(HttpMethod.Get, Route, bearer: viewer.Access);
         Assert.Equal(HttpStatusCode.Forbidden, refusal.StatusCode);

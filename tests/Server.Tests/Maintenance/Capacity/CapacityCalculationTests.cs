@@ -1,8 +1,8 @@
-using Jarvis.Server.Capacity;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Capacity;
+using Jarvis.Server.Tests.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Capacity;
+namespace Jarvis.Server.Tests.Maintenance.Capacity;
 
 public sealed class CapacityCalculationTests
 {
@@ -28,7 +28,7 @@ public sealed class CapacityCalculationTests
         MaxMemory = 24 * GiB,
     };
 
-    private static readonly ClusterView View = Assistant.Intents.Lab.Clusters[0] with
+    private static readonly ClusterView View = Lab.Clusters[0] with
     {
         Nodes = [Node],
         Guests = [Guest, Guest with { Vmid = 101, Status = GuestStatus.Stopped, MaxMemory = 2 * GiB }],

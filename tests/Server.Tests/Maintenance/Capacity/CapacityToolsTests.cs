@@ -1,8 +1,8 @@
 using System.Net;
-using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Capacity;
+namespace Jarvis.Server.Tests.Maintenance.Capacity;
 
 public sealed class CapacityToolsTests
 {

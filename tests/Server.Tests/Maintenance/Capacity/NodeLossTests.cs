@@ -1,6 +1,6 @@
-using Jarvis.Server.Capacity;
+using Jarvis.Maintenance.Capacity;
 
-namespace Jarvis.Server.Tests.Capacity;
+namespace Jarvis.Server.Tests.Maintenance.Capacity;
 
 /// <summary>The predictor and the simulator are separate implementations of pve-ha-manager's rules.</summary>
 public sealed class NodeLossTests

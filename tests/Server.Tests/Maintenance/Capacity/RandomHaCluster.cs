@@ -1,10 +1,8 @@
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Guests;
-using Jarvis.Simulator.Engine.Ha;
 using Jarvis.Simulator.Scenarios;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Capacity;
+namespace Jarvis.Server.Tests.Maintenance.Capacity;
 
 /// <summary>A simulated cluster with random nodes, guests, storages and HA rules, all of which are satisfied.</summary>
 internal sealed class RandomHaCluster

@@ -1,17 +1,11 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Capacity;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Capacity;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Placement;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Nodes;
-using GuestKind = Jarvis.Simulator.Engine.Guests.GuestKind;
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
-using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
-namespace Jarvis.Server.Tests.Capacity;
+namespace Jarvis.Server.Tests.Maintenance.Capacity;
 
 /// <summary>Copies the facts that Proxmox's API reports from the simulator's engine, without any of its decisions.</summary>
 internal static class SimulatedNodeLossInput

@@ -1,9 +1,9 @@
-using Jarvis.Server.Capacity;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Tests.Clusters;
-using static Jarvis.Server.Tests.Clusters.Readings;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Capacity;
+using Jarvis.Server.Tests.Connections.Clusters;
+using static Jarvis.Server.Tests.Connections.Clusters.Readings;
 
-namespace Jarvis.Server.Tests.Capacity;
+namespace Jarvis.Server.Tests.Maintenance.Capacity;
 
 public sealed class StorageOutlookTests
 {

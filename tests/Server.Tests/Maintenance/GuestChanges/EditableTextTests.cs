@@ -1,13 +1,10 @@
 using System.Text;
 using CsCheck;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.GuestChanges;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestChanges;
-using Jarvis.Server.Automation.GuestChanges.Files;
-using Jarvis.Server.Automation.GuestChanges.Planning;
-using Jarvis.Server.Automation.GuestChanges.Running;
-using Jarvis.Server.Hosts.Files;
 
-namespace Jarvis.Server.Tests.Automation.GuestChanges;
+namespace Jarvis.Server.Tests.Maintenance.GuestChanges;
 
 public sealed class EditableTextTests
 {

@@ -1,13 +1,12 @@
 using System.Text.Json;
-using Jarvis.Server.Automation.GuestChanges.History;
+using Jarvis.Maintenance.GuestChanges;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Mcp;
 using Jarvis.Server.Tests.Operations;
-using static Jarvis.Server.Tests.Automation.GuestChanges.GuestChangeSupport;
-using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+using Jarvis.Server.Tests.Server.Mcp;
+using static Jarvis.Server.Tests.Maintenance.GuestChanges.GuestChangeSupport;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
-namespace Jarvis.Server.Tests.Automation.GuestChanges;
+namespace Jarvis.Server.Tests.Maintenance.GuestChanges;
 
 /// <summary>Changes that a model requests, in the chat and over MCP.</summary>
 [WithWorkers(WorkerGroups.Assistant | WorkerGroups.Automation)]

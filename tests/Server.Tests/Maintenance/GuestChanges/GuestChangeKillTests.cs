@@ -1,15 +1,14 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Automation.GuestChanges.History;
-using Jarvis.Server.Tests.Cli;
-using Jarvis.Server.Tests.Hosts;
-using Jarvis.Server.Tests.Hosts.Guests;
+using Jarvis.Maintenance.GuestChanges;
+using Jarvis.Server.Tests.Connections.Hosts;
 using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Tests.Server.Cli;
 using Jarvis.Simulator;
-using static Jarvis.Server.Tests.Automation.GuestChanges.GuestChangeSupport;
+using static Jarvis.Server.Tests.Maintenance.GuestChanges.GuestChangeSupport;
 
-namespace Jarvis.Server.Tests.Automation.GuestChanges;
+namespace Jarvis.Server.Tests.Maintenance.GuestChanges;
 
 /// <summary>Kills the server's process with SIGKILL at each stage of a change whose check fails. The guest is a real shell.</summary>
 [Trait(TestLevel.Name, TestLevel.Long)]

@@ -1,10 +1,10 @@
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Automation.GuestChanges.History;
+using Jarvis.Maintenance.GuestChanges;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Server.Tests.Automation.GuestChanges;
+namespace Jarvis.Server.Tests.Maintenance.GuestChanges;
 
 internal static class GuestChangeSupport
 {

@@ -1,13 +1,13 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Automation.GuestChanges.History;
+using Jarvis.Maintenance.GuestChanges;
+using Jarvis.Platform.Auth;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Operations;
-using static Jarvis.Server.Tests.Automation.GuestChanges.GuestChangeSupport;
-using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+using static Jarvis.Server.Tests.Maintenance.GuestChanges.GuestChangeSupport;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
-namespace Jarvis.Server.Tests.Automation.GuestChanges;
+namespace Jarvis.Server.Tests.Maintenance.GuestChanges;
 
 /// <summary>Changes in a simulated VM, through its guest agent.</summary>
 public sealed class GuestChangeTests

@@ -1,8 +1,8 @@
 using Jarvis.Server.Tests.Operations;
-using static Jarvis.Server.Tests.Automation.GuestChanges.GuestChangeSupport;
-using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+using static Jarvis.Server.Tests.Maintenance.GuestChanges.GuestChangeSupport;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
-namespace Jarvis.Server.Tests.Automation.GuestChanges;
+namespace Jarvis.Server.Tests.Maintenance.GuestChanges;
 
 /// <summary>The files of a Compose project outside the default folders.</summary>
 public sealed class ProjectFileTests

@@ -1,14 +1,12 @@
 using System.Net;
 using System.Text;
-using Jarvis.Server.Automation.GuestChanges.Files;
-using Jarvis.Server.Automation.GuestChanges.History;
-using Jarvis.Server.Automation.GuestChanges.Running;
+using Jarvis.Maintenance.GuestChanges;
 using Jarvis.Server.Tests.Automation.Jobs;
-using Jarvis.Server.Tests.Hosts.Guests;
+using Jarvis.Server.Tests.Connections.Hosts;
 using Jarvis.Server.Tests.Operations;
-using static Jarvis.Server.Tests.Automation.GuestChanges.GuestChangeSupport;
+using static Jarvis.Server.Tests.Maintenance.GuestChanges.GuestChangeSupport;
 
-namespace Jarvis.Server.Tests.Automation.GuestChanges;
+namespace Jarvis.Server.Tests.Maintenance.GuestChanges;
 
 /// <summary>Changes over OpenSSH, with the real programs of Debian and BusyBox. Proxmox is simulated.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

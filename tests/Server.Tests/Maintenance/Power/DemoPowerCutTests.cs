@@ -1,11 +1,11 @@
 using System.Net;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Maintenance.Power;
+using Jarvis.Platform.Demo;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 [WithWorkers(WorkerGroups.Automation | WorkerGroups.Apps | WorkerGroups.Hosts | WorkerGroups.Home | WorkerGroups.Other)]

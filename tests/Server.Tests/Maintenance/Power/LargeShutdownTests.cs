@@ -1,12 +1,12 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Maintenance.Power;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>Power readiness, the shutdown plan and the shutdown with more guests than a preview reads each time.</summary>
 [WithWorkers(WorkerGroups.Automation)]

@@ -1,14 +1,12 @@
 using System.Net;
-using Jarvis.Server.Automation.Power;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Power;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Consistency;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>A shutdown explains the nodes that it powered off, and nothing that fails later.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

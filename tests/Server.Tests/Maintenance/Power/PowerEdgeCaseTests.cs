@@ -1,14 +1,13 @@
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Automation.RollingUpdates;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Operations.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Power;
+using Jarvis.Maintenance.Watchers;
+using Jarvis.Operations.Nodes;
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Watchers;
 using Jarvis.Simulator.Engine;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>Shutdowns that meet watchers, backups, rolling updates, a failing HA manager or an empty battery.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

@@ -1,15 +1,13 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Automation.Power;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Cli;
-using Jarvis.Server.Tests.Ups;
+using Jarvis.Maintenance.Power;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Server.Cli;
 using Jarvis.Simulator;
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>
 /// Kills the server's process with SIGKILL at each step of a power cut that a real NUT server reports. The server and

@@ -1,8 +1,8 @@
-using Jarvis.Server.Automation.Power;
-using Jarvis.Server.Events;
-using Jarvis.Server.Tests.Events;
+using Jarvis.Maintenance.Power;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Platform.Events;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 public sealed class PowerNotifierTests
 {

@@ -1,9 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Automation.Power.Plans;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Ups;
+using Jarvis.Maintenance.Power;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 public sealed class PowerPlanPolicyTests
 {

@@ -1,12 +1,12 @@
 using System.Net;
+using Jarvis.Maintenance.Power;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Server.Tests.Connections.Notifications;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>The power plan with the simulator's UPS. <see cref="RealNutPowerCutTests"/> has the stages and faults.</summary>
 public sealed class PowerPlanTests

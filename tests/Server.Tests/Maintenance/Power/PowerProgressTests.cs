@@ -1,11 +1,9 @@
 using System.Net;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Ups;
+using Jarvis.Maintenance.Power;
+using Jarvis.Monitoring.Problems;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>What the dashboard shows during a power cut.</summary>
 public sealed class PowerProgressTests

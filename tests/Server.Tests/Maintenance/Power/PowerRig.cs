@@ -1,18 +1,17 @@
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Events;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Power;
+using Jarvis.Operations.Nodes;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Tests.Ups;
 using Jarvis.Simulator;
 using Jarvis.Simulator.Nut;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>
 /// The server on three simulated Ceph nodes with the HA guest web (100). Wake-on-LAN goes to the simulator on loopback.

@@ -1,8 +1,8 @@
-using Jarvis.Server.Automation.Schedules;
+using Jarvis.Automation.Schedules;
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>Scheduled runs that become due during a shutdown.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

@@ -1,9 +1,8 @@
-using Jarvis.Server.Automation.Power;
-using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Maintenance.Power;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>Power cuts that Debian's NUT server reports, judged by the simulator's state.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

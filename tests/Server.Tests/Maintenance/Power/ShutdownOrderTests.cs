@@ -1,8 +1,8 @@
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Power;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 [WithWorkers(WorkerGroups.Automation)]
 public sealed class ShutdownOrderTests

@@ -1,8 +1,7 @@
 using Jarvis.Simulator;
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Nodes;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>Reads a simulated three-node cluster directly, so that tests do not judge Jarvis by its own records.</summary>
 internal static class SimulatedState

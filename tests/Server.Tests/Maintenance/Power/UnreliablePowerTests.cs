@@ -1,10 +1,10 @@
 using System.Net;
-using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Maintenance.Power;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Nut;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>Power plans with a stuck flag, a silent NUT server, two UPSes or a node that does not wake.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

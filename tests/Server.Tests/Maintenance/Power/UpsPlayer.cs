@@ -1,8 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Automation.Power.Plans;
-using Jarvis.Server.Ups;
+using Jarvis.Maintenance.Power;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>What a NUT server answers in one poll. A null status is a failed poll.</summary>
 internal sealed record UpsReading(string? Status, double? Charge = null, double? Runtime = null)

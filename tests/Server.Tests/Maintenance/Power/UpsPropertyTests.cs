@@ -1,7 +1,7 @@
 using CsCheck;
-using Jarvis.Server.Automation.Power.Plans;
+using Jarvis.Maintenance.Power;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>Plays a battery through random cuts, and reports it through a UPS with random defects.</summary>
 public sealed class UpsPropertyTests

@@ -1,6 +1,6 @@
-using Jarvis.Server.Automation.Power.Plans;
+using Jarvis.Maintenance.Power;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>How a power plan judges readings that flap, stop, stick or contradict each other.</summary>
 public sealed class UpsReadingTests

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Server.Automation.Power.Plans;
+using Jarvis.Maintenance.Power;
 using Jarvis.Server.Tests.RealPrograms;
 
-namespace Jarvis.Server.Tests.Automation.Power;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>Sends the same status sequences to Jarvis and to Debian's <c>upsmon</c>, whose shutdown command does nothing.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Watchers.Standby;
+using Jarvis.Maintenance.Watchers;
 
-namespace Jarvis.Server.Tests.Watchers;
+namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
 public sealed class CheckInResponseTests
 {

@@ -1,11 +1,9 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Watchers.WatcherRig;
+using static Jarvis.Server.Tests.Maintenance.Watchers.WatcherRig;
 
-namespace Jarvis.Server.Tests.Watchers;
+namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
 /// <summary>Which failures of a channel make the watcher stand in.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

@@ -1,10 +1,10 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Watchers.Standby;
+using Jarvis.Connections.Notifications;
+using Jarvis.Maintenance.Watchers;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Watchers.WatcherRig;
+using static Jarvis.Server.Tests.Maintenance.Watchers.WatcherRig;
 
-namespace Jarvis.Server.Tests.Watchers;
+namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
 /// <summary>A watcher that checks in, but could not send an alert.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

@@ -1,7 +1,6 @@
-using Jarvis.Server.Watchers;
-using Jarvis.Server.Watchers.Standby;
+using Jarvis.Maintenance.Watchers;
 
-namespace Jarvis.Server.Tests.Watchers;
+namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
 public sealed class MainInstanceTrackerTests
 {

@@ -3,7 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using Jarvis.Server.Tests.RealPrograms;
 
-namespace Jarvis.Server.Tests.Watchers;
+namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
 /// <summary>A network namespace without a route to this machine. Disposing it kills the programs that it has started.</summary>
 internal sealed class NetworkNamespace : IDisposable

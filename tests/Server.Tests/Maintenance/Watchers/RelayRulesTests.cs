@@ -1,8 +1,7 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Watchers;
-using Jarvis.Server.Watchers.Standby;
+using Jarvis.Maintenance.Watchers;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Watchers;
+namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
 public sealed class RelayRulesTests
 {

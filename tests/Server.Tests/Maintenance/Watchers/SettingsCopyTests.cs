@@ -1,8 +1,8 @@
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Notifications.Channels;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Watchers;
+namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class SettingsCopyTests

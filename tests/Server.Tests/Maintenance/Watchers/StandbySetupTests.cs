@@ -1,9 +1,9 @@
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Watchers.Standby;
+using Jarvis.Maintenance.Watchers;
+using Jarvis.Monitoring.Problems;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace Jarvis.Server.Tests.Watchers;
+namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
 public sealed class StandbySetupTests
 {

@@ -1,15 +1,12 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Outbox;
-using Jarvis.Server.Watchers;
-using Jarvis.Server.Watchers.Standby;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Notifications;
+using Jarvis.Maintenance.Watchers;
+using Jarvis.Monitoring.Problems;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using static Jarvis.Server.Tests.Watchers.WatcherRig;
+using static Jarvis.Server.Tests.Maintenance.Watchers.WatcherRig;
 
-namespace Jarvis.Server.Tests.Watchers;
+namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
 /// <summary>Both instances in one process, on a fake clock. <see cref="WatcherProcessTests"/> uses real processes.</summary>
 public sealed class TakeoverTests

@@ -1,7 +1,7 @@
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Watchers.Standby;
+using Jarvis.Maintenance.Watchers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Watchers;
+namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
 public sealed class WatchStateStoreTests
 {

@@ -1,12 +1,12 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Maintenance.Watchers;
 using Jarvis.Server.Cli;
 using Jarvis.Server.Tests.RealPrograms;
-using Jarvis.Server.Watchers;
 using Jarvis.Simulator;
 
-namespace Jarvis.Server.Tests.Watchers;
+namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
 /// <summary>A message on the ntfy topic.</summary>
 internal sealed record NtfyMessage(string Title, string Text, int Priority)

@@ -2,16 +2,15 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Tests.Cli;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Watchers;
-using Jarvis.Server.Watchers.Standby;
+using Jarvis.Connections.Notifications;
+using Jarvis.Maintenance.Watchers;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Server.Cli;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Watchers;
+namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class WatcherPairingTests
@@ -45,7 +44,7 @@ public sealed class WatcherPairingTests
         var pairing = await paired.Content.ReadFromJsonAsync<JsonElement>(Cancellation);
         Assert.Equal(token, pairing.GetProperty("tokens").GetProperty("lab1").GetString());
         using var repeated = await rig.Server.SendAsync(HttpMethod.Post, "/api/watchers/pair", new { code });
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "WATCHER_CODE", repeated);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "WATCHER_CODE", repeated);
 
         var credential = pairing.GetProperty("credential").GetString()!;
         using var checkedIn = await CheckInAsync(rig.Server, credential);
@@ -65,7 +64,7 @@ public sealed class WatcherPairingTests
         Assert.Equal(HttpStatusCode.Unauthorized, asUser.StatusCode);
         using var removed = await rig.RequestAsync(HttpMethod.Delete, $"/api/watchers/{listed.GetProperty("id")}");
         using var revoked = await CheckInAsync(rig.Server, credential);
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, WatchProtocol.RevokedCode, revoked);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, WatchProtocol.RevokedCode, revoked);
 
         Task<HttpResponseMessage> RequestCodeAsync(string text) =>
             rig.RequestAsync(
@@ -82,7 +81,7 @@ public sealed class WatcherPairingTests
         async Task AssertRefusedAsync(string text, string errorCode, string detail)
         {
             using var response = await RequestCodeAsync(text);
-            var problem = await Problem.AssertAsync(HttpStatusCode.UnprocessableEntity, errorCode, response);
+            var problem = await ProblemResponse.AssertAsync(HttpStatusCode.UnprocessableEntity, errorCode, response);
             Assert.Contains(detail, problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
         }
     }
@@ -95,7 +94,7 @@ public sealed class WatcherPairingTests
         var expired = await CreateCodeAsync(server);
         server.Time.Advance(TimeSpan.FromMinutes(16));
         using var late = await server.SendAsync(HttpMethod.Post, "/api/watchers/pair", new { code = expired });
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "WATCHER_CODE", late);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "WATCHER_CODE", late);
 
         var pairing = server.Services.GetRequiredService<WatcherPairingService>();
         var first = pairing.Pair(await CreateCodeAsync(server), null)!;
@@ -104,7 +103,7 @@ public sealed class WatcherPairingTests
         Assert.Equal("pi", pairing.Authenticate(second.Credential)?.Name);
 
         using var anonymous = await CheckInAsync(server, null);
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "WATCHER_CREDENTIAL", anonymous);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "WATCHER_CREDENTIAL", anonymous);
     }
 
     [Fact]
@@ -178,7 +177,7 @@ public sealed class WatcherPairingTests
         var services = rig.Server.Services;
         Assert.Equal(["lab1"], await ScanAsync());
 
-        var heartbeat = services.GetRequiredService<Jarvis.Server.Notifications.Heartbeat>();
+        var heartbeat = services.GetRequiredService<Heartbeat>();
         heartbeat.Set("http://127.0.0.1:9/ping");
         Assert.Empty(await ScanAsync());
 

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Watchers;
+namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
 /// <summary>
 /// The main instance and the watcher as real processes in separate network namespaces, with a real ntfy server. These

@@ -1,16 +1,13 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Tests.Cli;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Notifications;
-using Jarvis.Server.Watchers;
-using Jarvis.Server.Watchers.Standby;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Watchers;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Proxmox;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Server.Cli;
 using Jarvis.Simulator;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -19,7 +16,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
-namespace Jarvis.Server.Tests.Watchers;
+namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
 /// <summary>A message that the webhook has received from either instance.</summary>
 internal sealed record ReceivedMessage(string Thread, string Title, string Text, bool IsResolved)
@@ -140,7 +137,7 @@ internal sealed class WatcherRig : IAsyncDisposable
             },
             TimeProvider.System
         );
-        await client.StartGuestAsync(node, Jarvis.Proxmox.ApiGuestType.Qemu, vmid, Cancellation);
+        await client.StartGuestAsync(node, ApiGuestType.Qemu, vmid, Cancellation);
     }
 
     public async Task StartWatcherAsync()

@@ -1,10 +1,9 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Simulates half an hour of random faults mixed with user actions.</summary>
 [Trait(TestLevel.Name, TestLevel.Long)]

@@ -1,19 +1,14 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Runs the periodic checks against a simulated cluster on demand, without waiting for their timers.</summary>
 internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, SimulatorHost simulator) : IAsyncDisposable

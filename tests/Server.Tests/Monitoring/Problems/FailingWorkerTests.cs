@@ -1,9 +1,8 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class FailingWorkerTests

@@ -1,9 +1,9 @@
 using System.Net;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Notifications;
 
-namespace Jarvis.Server.Tests.Monitoring;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Failures that happen while nobody watches must still become a problem with a message.</summary>
 [WithWorkers(WorkerGroups.Automation | WorkerGroups.Backups)]

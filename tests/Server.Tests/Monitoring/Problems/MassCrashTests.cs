@@ -2,21 +2,14 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Connections.Notifications;
 using Jarvis.Server.Tests.Consistency;
-using Jarvis.Server.Tests.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class MassCrashTests : IAsyncLifetime
@@ -423,7 +416,7 @@ public sealed class MassCrashTests : IAsyncLifetime
         return guests;
     }
 
-    private static async Task<List<Jarvis.Server.Monitoring.Problems.Problem>> ListCrashesAsync(RemediationRig rig)
+    private static async Task<List<Problem>> ListCrashesAsync(RemediationRig rig)
     {
         var problems = rig.Cluster.Server.Services.GetRequiredService<ProblemService>();
         var open = await problems.ListOpenAsync(null, RemediationRig.Cancellation);

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;

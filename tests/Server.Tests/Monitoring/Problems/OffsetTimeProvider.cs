@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Monitoring;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Shifts the wall-clock time without affecting timestamps or timers.</summary>
 internal sealed class OffsetTimeProvider : TimeProvider

@@ -1,15 +1,13 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>An action of Jarvis raises no alert.</summary>
 [WithWorkers(WorkerGroups.Backups | WorkerGroups.Apps)]

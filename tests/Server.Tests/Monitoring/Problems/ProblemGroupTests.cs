@@ -1,7 +1,5 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Problems;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;
 
@@ -192,7 +190,7 @@ public sealed class ProblemGroupTests
         Assert.Equal(expected, row.QuotesUntrustedText());
     }
 
-    private static List<Server.Monitoring.Problems.Problem> Describe(params Alert[] alerts) =>
+    private static List<Problem> Describe(params Alert[] alerts) =>
         ProblemGroup.FromOpen(alerts, []).ConvertAll(group => ProblemFactory.Create(group, null, Now));
 
     private static Alert Create(string id, string kind, string target) =>

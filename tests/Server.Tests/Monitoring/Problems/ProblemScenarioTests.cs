@@ -1,10 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Notifications;
 using Jarvis.Server.Tests.Consistency;
-using Jarvis.Server.Tests.Notifications;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

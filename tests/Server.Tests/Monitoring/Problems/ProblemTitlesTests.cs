@@ -1,5 +1,4 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Problems;
+using Jarvis.Monitoring.Problems;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;
 

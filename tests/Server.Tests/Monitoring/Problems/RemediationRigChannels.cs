@@ -1,6 +1,6 @@
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Server.Tests.Connections.Notifications;
 
-namespace Jarvis.Server.Tests.Monitoring;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 internal static class RemediationRigChannels
 {

@@ -1,9 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Monitoring;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>
 /// A cluster view that a test edits directly, and a state tracker that evaluates it every ten seconds.

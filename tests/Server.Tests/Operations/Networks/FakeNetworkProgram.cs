@@ -1,10 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Networks;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.RootPrograms;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.NodeNetworks;
 
-namespace Jarvis.Server.Tests.Operations.NodeNetworks;
+namespace Jarvis.Server.Tests.Operations.Networks;
 
 /// <summary>Answers for a node whose kernel has the bridge vmbr1. It restores nothing in the simulator.</summary>
 internal sealed class FakeNetworkProgram : INetworkProgram

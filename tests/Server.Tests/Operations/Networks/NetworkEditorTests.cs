@@ -1,11 +1,11 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Operations.Networks;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Operations.NodeNetworks;
 
-namespace Jarvis.Server.Tests.Operations.NodeNetworks;
+namespace Jarvis.Server.Tests.Operations.Networks;
 
 public sealed class NetworkEditorTests
 {

@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using System.Text.Json;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Networks;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.RootPrograms;
-using Jarvis.Server.Operations.NodeNetworks;
 using Jarvis.Server.Tests.RealPrograms;
 
-namespace Jarvis.Server.Tests.Operations.NodeNetworks;
+namespace Jarvis.Server.Tests.Operations.Networks;
 
 /// <summary>
 /// A node with Debian's ifupdown2 and the network program, in its own network, mount and process namespaces. Its eth0

@@ -1,7 +1,7 @@
-using Jarvis.Server.Operations.NodeNetworks;
-using static Jarvis.Server.Tests.Operations.NodeNetworks.NetworkNode;
+using Jarvis.Operations.Networks;
+using static Jarvis.Server.Tests.Operations.Networks.NetworkNode;
 
-namespace Jarvis.Server.Tests.Operations.NodeNetworks;
+namespace Jarvis.Server.Tests.Operations.Networks;
 
 /// <summary>The root program with the real ifupdown2.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Operations.Networks;
 using Jarvis.Safety;
-using Jarvis.Server.Operations.NodeNetworks;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Operations.NodeNetworks;
+namespace Jarvis.Server.Tests.Operations.Networks;
 
 public sealed class NodeNetworkToolsTests
 {

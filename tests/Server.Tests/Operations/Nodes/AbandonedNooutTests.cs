@@ -1,6 +1,5 @@
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Monitoring.Problems;
 
 namespace Jarvis.Server.Tests.Operations.Nodes;
 

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Gate;
+using Jarvis.Server.Tests.Gate.Hosting;
 
-namespace Jarvis.Server.Tests.Operations.Migration;
+namespace Jarvis.Server.Tests.Operations.Nodes;
 
 public sealed class EvacuationTests
 {

@@ -1,12 +1,12 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Operations.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.RollingUpdates;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Gate;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Gate.Hosting;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 
 namespace Jarvis.Server.Tests.Operations.Nodes;
 

@@ -1,16 +1,15 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Notifications;
+using Jarvis.Gate.Hosting;
+using Jarvis.Operations.Nodes;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Tests.Automation.Power;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Maintenance.Power;
 using Jarvis.Simulator;
-using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Operations.Nodes;

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
 
 namespace Jarvis.Server.Tests.Operations.Nodes;
 
@@ -68,7 +69,7 @@ public sealed class RebootToolsTests
             )
         );
         Assert.Equal("Rebooting pve3 in 300 s.", run.GetProperty("progress").GetProperty("text").GetString());
-        await rig.Cluster.Server.AddAccountAsync("viewer", Jarvis.Server.Auth.Accounts.AccountRole.Viewer, "some password");
+        await rig.Cluster.Server.AddAccountAsync("viewer", AccountRole.Viewer, "some password");
         Assert.Equal(
             "[]",
             (

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 
 namespace Jarvis.Server.Tests.Operations.Nodes;
 

@@ -1,5 +1,5 @@
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Operations.Pickers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Pickers;
 
 namespace Jarvis.Server.Tests.Operations.Pickers;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Operations.Pickers;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Operations.Pickers;
+using Jarvis.Server.Tests.Connections.Clusters;
 
 namespace Jarvis.Server.Tests.Operations.Pickers;
 

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using CsCheck;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Tests.Operations.Settings;
 

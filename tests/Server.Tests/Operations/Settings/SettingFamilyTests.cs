@@ -1,12 +1,10 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Settings;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Events;
-using Jarvis.Server.Operations.Settings;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Clusters.Privileges;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection;
 

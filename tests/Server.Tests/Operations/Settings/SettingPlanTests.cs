@@ -1,12 +1,10 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 using Jarvis.Server.Tests.Automation.Jobs;
-using Jarvis.Server.Tests.Backups.Deletion;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Clusters.ProxmoxApi;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Maintenance.Backups;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Operations.Settings.SettingRig;

@@ -1,10 +1,9 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Tests.Backups.Deletion;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Clusters.ProxmoxApi;
+using Jarvis.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Maintenance.Backups;
 
 namespace Jarvis.Server.Tests.Operations.Settings;
 

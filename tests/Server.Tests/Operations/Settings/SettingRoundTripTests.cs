@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.Settings;
+using Jarvis.Connections.Clusters;
 using Jarvis.Server.Tests.Automation.Jobs;
 using static Jarvis.Server.Tests.Operations.Settings.SettingRig;
 

@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Tests.Gate;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
+using Jarvis.Server.Tests.Gate.Hosting;
 
 namespace Jarvis.Server.Tests.Operations.Settings;
 

@@ -1,12 +1,11 @@
 using System.Net;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
+using Jarvis.Platform.Auth;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class AccessTests(SharedServers shared) : IClassFixture<SharedServers>
@@ -25,7 +24,7 @@ public sealed class AccessTests(SharedServers shared) : IClassFixture<SharedServ
     {
         var server = await shared.GetServerAsync();
         using var response = await server.SendAsync(HttpMethod.Get, path);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", response);
         Assert.Equal("Bearer", response.Headers.WwwAuthenticate.Single().Scheme);
     }
 
@@ -88,7 +87,7 @@ public sealed class AccessTests(SharedServers shared) : IClassFixture<SharedServ
         }
         else
         {
-            await Problem.AssertAsync(expected, "FORBIDDEN", response);
+            await ProblemResponse.AssertAsync(expected, "FORBIDDEN", response);
         }
     }
 
@@ -118,7 +117,7 @@ public sealed class AccessTests(SharedServers shared) : IClassFixture<SharedServ
         Assert.Equal(HttpStatusCode.OK, later.StatusCode);
         using var logout = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", cookie: session.RefreshCookie);
         using var after = await server.SendAsync(HttpMethod.Get, "/hubs/test", cookie: session.HubCookie);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", after);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", after);
     }
 
     [Fact]
@@ -127,7 +126,7 @@ public sealed class AccessTests(SharedServers shared) : IClassFixture<SharedServ
         var server = await shared.GetAsync(StartWithEveryRoleAsync);
         var session = await server.SignInAsync();
         using var response = await server.SendAsync(HttpMethod.Get, $"/hubs/test?access_token={session.Access}");
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", response);
     }
 
     [Theory]
@@ -173,8 +172,8 @@ public sealed class AccessTests(SharedServers shared) : IClassFixture<SharedServ
             return;
         }
 
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", hub);
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", refresh);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", hub);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", refresh);
         using var logout = await server.SendAsync(
             HttpMethod.Post,
             "/api/auth/logout",
@@ -182,7 +181,7 @@ public sealed class AccessTests(SharedServers shared) : IClassFixture<SharedServ
             session.RefreshCookie,
             header
         );
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", logout);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", logout);
         using var stillSignedIn = await server.SendAsync(HttpMethod.Get, "/api/auth/me", session.Access);
         Assert.Equal(HttpStatusCode.OK, stillSignedIn.StatusCode);
     }
@@ -221,7 +220,7 @@ public sealed class AccessTests(SharedServers shared) : IClassFixture<SharedServ
         }
         else
         {
-            await Problem.AssertAsync(expected, "HOST_REFUSED", response);
+            await ProblemResponse.AssertAsync(expected, "HOST_REFUSED", response);
         }
     }
 

@@ -1,13 +1,12 @@
 using System.Text.Json;
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.WallDisplays;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Server.Setup;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>The rows of release 0.3.0 get the safe value, unless the event log shows an administrator's choice.</summary>
 [WithWorkers(WorkerGroups.Apps | WorkerGroups.Other)]

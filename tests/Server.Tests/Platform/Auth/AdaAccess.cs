@@ -1,10 +1,10 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Tests.Gate.OAuth;
+using Jarvis.Platform.Auth;
+using Jarvis.Server.Tests.Gate.Hosting;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>The administrator ada with an API key, a connected app and a wall link.</summary>
 internal sealed record AdaAccess(OAuthTestClient App, SignedInUser Session, string Key, string WallToken)

@@ -1,14 +1,12 @@
 using System.Net;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Auth.WallDisplays;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>Account changes that race with a disconnecting client or with another change.</summary>
 public sealed class ConcurrentAccountChangeTests
@@ -106,7 +104,7 @@ public sealed class ConcurrentAccountChangeTests
             vera.Access
         );
 
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_WRONG", change);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_WRONG", change);
         await server.SignInAsync("vera", "what admin says");
     }
 
@@ -126,7 +124,7 @@ public sealed class ConcurrentAccountChangeTests
         await using (var restarted = await TestServer.StartAsync(data: data.Path))
         {
             using var refused = await restarted.LoginAsync();
-            await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", refused);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", refused);
         }
 
         await using var withNewFile = await TestServer.StartAsync(data: data.Path, password: "another in the file");

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Net.Http.Json;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>Two servers on one host. Browsers do not separate cookies by port.</summary>
 public sealed class CookieIsolationTests

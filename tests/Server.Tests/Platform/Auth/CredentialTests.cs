@@ -1,11 +1,10 @@
 using System.Net;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>What ends the API key, the connected app and the wall link of the administrator ada.</summary>
 [WithWorkers(WorkerGroups.Apps | WorkerGroups.Other)]
@@ -136,7 +135,7 @@ public sealed class CredentialTests
         Assert.Equal(["sso.access-suspended", "sso.sign-in-due"], await ListEventsAsync(server));
         Assert.Equal((false, false, false), await ada.TryAsync());
         using var refused = await server.SendAsync(HttpMethod.Get, "/api/tools", ada.Key);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "KEY_SUSPENDED", refused);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "KEY_SUSPENDED", refused);
 
         await server
             .Services.GetRequiredService<SessionService>()

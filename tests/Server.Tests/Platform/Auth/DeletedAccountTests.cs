@@ -1,14 +1,13 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Assistant.StandingRequests;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Events;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 [WithWorkers(WorkerGroups.Notifications | WorkerGroups.Assistant)]
 public sealed class DeletedAccountTests

@@ -2,13 +2,12 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed partial class EmergencyTests
@@ -27,26 +26,26 @@ public sealed partial class EmergencyTests
         var code = ExtractCode(await server.ConsoleOutput.NextAsync(), "root");
 
         using var other = await server.LoginAsync("admin", code);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "EMERGENCY_CODE", other);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "EMERGENCY_CODE", other);
         using var wrong = await server.LoginAsync("root", "wrong");
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "EMERGENCY_CODE", wrong);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "EMERGENCY_CODE", wrong);
         var session = await server.SignInAsync("root", code.Replace('-', ' ').ToLowerInvariant());
         Assert.True(session.Body.GetProperty("emergency").GetBoolean());
         Assert.Equal("admin", session.Body.GetProperty("role").GetString());
         using var clusters = await server.SendAsync(HttpMethod.Get, "/api/clusters", session.Access);
         Assert.Equal(HttpStatusCode.OK, clusters.StatusCode);
         using var users = await server.SendAsync(HttpMethod.Get, "/api/users", session.Access);
-        await Problem.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", users);
+        await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", users);
         using var password = await server.SendAsync(
             HttpMethod.Post,
             "/api/auth/password",
             new { current = code, next = "some password" },
             session.Access
         );
-        await Problem.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", password);
+        await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", password);
 
         using var reused = await server.LoginAsync("root", code);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "EMERGENCY_CODE", reused);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "EMERGENCY_CODE", reused);
     }
 
     [Fact]
@@ -72,7 +71,7 @@ public sealed partial class EmergencyTests
 
         server.Time.Advance(EmergencyCode.Lifetime);
         using var expired = await server.LoginAsync(password: second);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "EMERGENCY_CODE", expired);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "EMERGENCY_CODE", expired);
         await server.SignInAsync(password: ExtractCode(await server.ConsoleOutput.NextAsync()));
     }
 
@@ -156,7 +155,7 @@ public sealed partial class EmergencyTests
                 Cancellation
             );
         using var response = await server.LoginAsync();
-        await Problem.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", response);
     }
 
     [Fact]

@@ -1,12 +1,12 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Platform.Auth;
+using Jarvis.Server.Tests.Gate.Hosting;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>Checks every mapped endpoint, so that new endpoints are covered automatically.</summary>
 [WithWorkers(WorkerGroups.All)]
@@ -38,7 +38,7 @@ public sealed partial class EndpointRolesTests
 
         var device = (await server.SignInAsync("kitchen", "some password")).Access;
 
-        var key = await Gate.ApiKeyTests.AddAsync(
+        var key = await ApiKeyTests.AddAsync(
             server,
             admin.Access,
             new

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Net.WebSockets;
 using System.Text;
-using Jarvis.Server.Auth.Sessions;
+using Jarvis.Platform.Auth;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 public sealed class HubSignInTests(SharedServers shared) : IClassFixture<SharedServers>
 {

@@ -1,7 +1,7 @@
 using System.Net.WebSockets;
 using System.Text;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>A WebSocket connection to the events hub.</summary>
 internal sealed class HubSocket : IAsyncDisposable

@@ -1,12 +1,10 @@
 using System.Globalization;
 using System.Net;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
+using Jarvis.Platform.Auth;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 public sealed class LoginThrottleTests
 {
@@ -165,10 +163,10 @@ public sealed class LoginThrottleTests
         }
 
         using var stranger = await server.LoginAsync();
-        await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", stranger);
+        await ProblemResponse.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", stranger);
         await server.AddAccountAsync("other", AccountRole.Viewer, "some password");
         using var asOther = await LoginAsync(server, "other", "some password", device.Split(';')[0]);
-        await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", asOther);
+        await ProblemResponse.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", asOther);
         using var known = await LoginAsync(server, "admin", TestServer.Password, device.Split(';')[0]);
         Assert.Equal(HttpStatusCode.OK, known.StatusCode);
     }
@@ -180,11 +178,11 @@ public sealed class LoginThrottleTests
         for (var i = 0; i < 2; i++)
         {
             using var wrong = await server.LoginAsync(password: "wrong");
-            await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", wrong);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", wrong);
         }
 
         using var correct = await server.LoginAsync();
-        await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", correct);
+        await ProblemResponse.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", correct);
         Assert.Equal("1", correct.Headers.GetValues("Retry-After").Single());
         server.Time.Advance(
             TimeSpan.FromSeconds(
@@ -201,7 +199,7 @@ public sealed class LoginThrottleTests
         for (var guesses = 0; guesses < 12; guesses++)
         {
             using var wrong = await server.LoginAsync(password: "wrong");
-            await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", wrong);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", wrong);
             using var next = await server.LoginAsync(password: "wrong");
             if (next.StatusCode == HttpStatusCode.TooManyRequests)
             {
@@ -211,11 +209,11 @@ public sealed class LoginThrottleTests
 
         (await server.LoginAsync(password: "wrong")).Dispose();
         using var locked = await server.LoginAsync();
-        await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", locked);
+        await ProblemResponse.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", locked);
         Assert.Equal(TimeSpan.FromSeconds(60), locked.Headers.RetryAfter!.Delta);
         server.Time.Advance(TimeSpan.FromSeconds(59));
         using var stillLocked = await server.LoginAsync();
-        await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", stillLocked);
+        await ProblemResponse.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", stillLocked);
         server.Time.Advance(TimeSpan.FromSeconds(1));
         await server.SignInAsync();
     }
@@ -227,9 +225,9 @@ public sealed class LoginThrottleTests
         foreach (var user in (string[])["admin", "nobody"])
         {
             using var wrong = await server.LoginAsync(user, "wrong");
-            await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", wrong);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", wrong);
             using var again = await server.LoginAsync(user, "wrong");
-            await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", again);
+            await ProblemResponse.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", again);
         }
     }
 

@@ -1,9 +1,9 @@
 using System.Text;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Tests.Platform.Inputs;
+using Jarvis.Platform.Auth;
+using Jarvis.Server.Tests.Platform.Core;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class PasswordFileTests : IDisposable

@@ -1,12 +1,11 @@
 using System.Net;
 using System.Net.Http.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Auth.Oidc;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Compatibility.Data;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 [WithWorkers(WorkerGroups.Watchers | WorkerGroups.Other)]
 public sealed class RecentSignInTests
@@ -70,7 +69,7 @@ public sealed class RecentSignInTests
         foreach (var (method, path, body) in Changes.Append(consent))
         {
             using var refused = await server.SendAsync(method, path, body, browser);
-            await Problem.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_NEEDED", refused);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_NEEDED", refused);
         }
 
         foreach (var (method, path, body) in Changes)
@@ -97,7 +96,7 @@ public sealed class RecentSignInTests
             new { requireRecentSignIn = false },
             browser
         );
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_NEEDED", expired);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_NEEDED", expired);
         using var read = await server.SendAsync(HttpMethod.Get, PolicyPath, browser);
         Assert.True((await read.Content.ReadFromJsonAsync<SignInPolicy>(Cancellation))!.RequireRecentSignIn);
     }

@@ -1,20 +1,17 @@
 using System.Net;
+using Jarvis.Gate.Hosting;
+using Jarvis.Maintenance.Power;
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.ApiKeys;
-using Jarvis.Server.Automation.Power;
-using Jarvis.Server.Gate;
 using Jarvis.Server.Mcp;
-using Jarvis.Server.Messaging.Links;
-using Jarvis.Server.Tests.Automation.Power;
+using Jarvis.Server.Messaging;
 using Jarvis.Server.Tests.Automation.Schedules;
-using Jarvis.Server.Tests.Messaging;
+using Jarvis.Server.Tests.Maintenance.Power;
 using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Tests.Server.Messaging;
 using Microsoft.Extensions.DependencyInjection;
-using GateRole = Jarvis.Safety.Role;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>What an account has created never gets back the rights that the account has lost.</summary>
 [WithWorkers(WorkerGroups.Notifications | WorkerGroups.Assistant | WorkerGroups.Automation)]
@@ -59,16 +56,16 @@ public sealed class RoleChangeTests
         var ada = await AdaAccess.CreateAsync(server);
 
         await ChangeAsync(server, AccountRole.Operator);
-        await AssertRightsAsync(GateRole.Operator, null);
+        await AssertRightsAsync(Role.Operator, null);
         await ChangeAsync(server, AccountRole.Operator, Lab);
         await ChangeAsync(server, AccountRole.Admin);
-        await AssertRightsAsync(GateRole.Operator, Lab);
+        await AssertRightsAsync(Role.Operator, Lab);
         await ChangeAsync(server, AccountRole.Viewer);
         await ChangeAsync(server, AccountRole.Admin);
-        await AssertRightsAsync(GateRole.Viewer, Lab);
+        await AssertRightsAsync(Role.Viewer, Lab);
         Assert.Equal((true, true, false), await ada.TryAsync());
 
-        async Task AssertRightsAsync(GateRole role, AccessScope? scope)
+        async Task AssertRightsAsync(Role role, AccessScope? scope)
         {
             var services = server.Services;
             var key = await services
@@ -140,7 +137,7 @@ public sealed class RoleChangeTests
         var links = rig.Server.Services.GetRequiredService<MessengerLinkStore>();
 
         await ChangeAsync(rig.Server, AccountRole.Viewer, user: "olga");
-        Assert.Equal(GateRole.Viewer, (await links.FindByChatAsync($"{TelegramRig.Olga}", Cancellation))?.Role);
+        Assert.Equal(Role.Viewer, (await links.FindByChatAsync($"{TelegramRig.Olga}", Cancellation))?.Role);
         await ChangeAsync(rig.Server, laterRole, user: "olga");
         await ChangeAsync(rig.Server, AccountRole.Viewer, user: "olga");
 

@@ -1,12 +1,12 @@
 using System.Net;
-using Jarvis.Server.Events;
-using Jarvis.Server.Tests.Setup;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Server.Setup;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class SecretsTests
@@ -74,7 +74,7 @@ public sealed class SecretsTests
         var refreshed = await SignedInUser.ReadAsync(renewed);
         server.Time.Advance(TimeSpan.FromMinutes(1));
         using var reused = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: mira.RefreshCookie);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "REFRESH_REUSED", reused);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "REFRESH_REUSED", reused);
         var newSession = await server.SignInAsync("mira", SecondPassword);
         using var badLink = await server.SendAsync(
             HttpMethod.Post,

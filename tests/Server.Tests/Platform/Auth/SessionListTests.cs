@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
+using Jarvis.Platform.Auth;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 public sealed class SessionListTests
 {
@@ -30,7 +30,7 @@ public sealed class SessionListTests
         Assert.Equal("127.0.0.1", current.GetProperty("address").GetString());
         Assert.Equal(3, (await UsersTests.GetAsync(server, "/api/auth/sessions?all=true", admin)).GetArrayLength());
         using var forbidden = await server.SendAsync(HttpMethod.Get, "/api/auth/sessions?all=true", second.Access);
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "FORBIDDEN", forbidden);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "FORBIDDEN", forbidden);
     }
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class SessionListTests
         using var ended = await server.SendAsync(HttpMethod.Delete, "/api/auth/sessions", currentSession.Access);
         Assert.Equal(HttpStatusCode.NoContent, ended.StatusCode);
         using var unauthorized = await server.SendAsync(HttpMethod.Get, "/api/auth/me", otherSession.Access);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", unauthorized);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", unauthorized);
         await UsersTests.GetAsync(server, "/api/auth/me", currentSession);
         await UsersTests.GetAsync(server, "/api/auth/me", other);
     }
@@ -82,13 +82,13 @@ public sealed class SessionListTests
             $"/api/auth/sessions/{adminSessionId}",
             other.Access
         );
-        await Problem.AssertAsync(HttpStatusCode.NotFound, "SESSION_UNKNOWN", refused);
+        await ProblemResponse.AssertAsync(HttpStatusCode.NotFound, "SESSION_UNKNOWN", refused);
         using var unknown = await server.SendAsync(
             HttpMethod.Delete,
             $"/api/auth/sessions/{Guid.NewGuid()}",
             admin.Access
         );
-        await Problem.AssertAsync(HttpStatusCode.NotFound, "SESSION_UNKNOWN", unknown);
+        await ProblemResponse.AssertAsync(HttpStatusCode.NotFound, "SESSION_UNKNOWN", unknown);
         using var ended = await server.SendAsync(
             HttpMethod.Delete,
             $"/api/auth/sessions/{await GetCurrentSessionIdAsync(server, other)}",

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Auth.Sessions;
+using Jarvis.Platform.Auth;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class SessionTests(SharedServers shared) : IClassFixture<SharedServers>
@@ -46,13 +46,13 @@ public sealed class SessionTests(SharedServers shared) : IClassFixture<SharedSer
         server.Time.Advance(TimeSpan.FromSeconds(31));
 
         using var reused = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: first.RefreshCookie);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "REFRESH_REUSED", reused);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "REFRESH_REUSED", reused);
         using var successor = await server.SendAsync(
             HttpMethod.Post,
             "/api/auth/refresh",
             cookie: second.RefreshCookie
         );
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", successor);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", successor);
         Assert.Equal(HttpStatusCode.Unauthorized, await GetMeStatusAsync(server, second.Access));
         Assert.Contains(reused.Headers.GetValues("Set-Cookie"), c => SignedInUser.IsSessionCleared(c));
     }
@@ -64,7 +64,7 @@ public sealed class SessionTests(SharedServers shared) : IClassFixture<SharedSer
         var first = await server.SignInAsync();
         await RefreshAsync(server, await RefreshAsync(server, first));
         using var reused = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: first.RefreshCookie);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "REFRESH_REUSED", reused);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "REFRESH_REUSED", reused);
     }
 
     [Fact]
@@ -109,7 +109,7 @@ public sealed class SessionTests(SharedServers shared) : IClassFixture<SharedSer
 
         Assert.Equal(
             "Revoked by admin. Sign in again.",
-            (await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", refused))
+            (await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", refused))
                 .GetProperty("detail")
                 .GetString()
         );
@@ -167,7 +167,7 @@ public sealed class SessionTests(SharedServers shared) : IClassFixture<SharedSer
             "/api/auth/refresh",
             cookie: $"{server.Services.GetRequiredService<AuthCookies>().RefreshName}={System.Buffers.Text.Base64Url.EncodeToString(bytes)}"
         );
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", response);
         await RefreshAsync(server, session);
     }
 
@@ -191,7 +191,7 @@ public sealed class SessionTests(SharedServers shared) : IClassFixture<SharedSer
             "/api/auth/refresh",
             cookie: $"{server.Services.GetRequiredService<AuthCookies>().RefreshName}={garbage}"
         );
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", response);
     }
 
     [Fact]
@@ -205,7 +205,7 @@ public sealed class SessionTests(SharedServers shared) : IClassFixture<SharedSer
         session = await RefreshAsync(server, session);
         SkipTime(server, TimeSpan.FromDays(30) + TimeSpan.FromSeconds(1));
         using var late = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: session.RefreshCookie);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", late);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", late);
     }
 
     /// <summary>
@@ -240,7 +240,7 @@ public sealed class SessionTests(SharedServers shared) : IClassFixture<SharedSer
             "/api/auth/refresh",
             cookie: session.RefreshCookie
         );
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
     }
 
     [Fact]
@@ -317,7 +317,7 @@ public sealed class SessionTests(SharedServers shared) : IClassFixture<SharedSer
             "/api/auth/me",
             cookie: $"{session.RefreshCookie}; {session.HubCookie}"
         );
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
     }
 
     [Theory]
@@ -366,7 +366,7 @@ public sealed class SessionTests(SharedServers shared) : IClassFixture<SharedSer
             "/api/auth/refresh",
             cookie: $"{restarted.Services.GetRequiredService<AuthCookies>().RefreshName}={session.Refresh}"
         );
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
         await restarted.SignInAsync();
     }
 

@@ -2,13 +2,12 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 [WithWorkers(WorkerGroups.Other)]
 public sealed class SignInTests(SharedServers shared) : IClassFixture<SharedServers>
@@ -41,7 +40,7 @@ public sealed class SignInTests(SharedServers shared) : IClassFixture<SharedServ
     {
         await using var server = await TestServer.StartAsync();
         using var response = await server.LoginAsync(user, password);
-        var problem = await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", response);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", response);
         Assert.Equal("The username or password is incorrect.", problem.GetProperty("detail").GetString());
         Assert.False(response.Headers.Contains("Set-Cookie"));
     }
@@ -68,7 +67,7 @@ public sealed class SignInTests(SharedServers shared) : IClassFixture<SharedServ
         var server = await shared.GetServerAsync();
         using var content = new StringContent(body, Encoding.UTF8, "application/json");
         using var response = await server.Http.PostAsync("/api/auth/login", content, Cancellation);
-        await Problem.AssertAsync(HttpStatusCode.BadRequest, code, response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, code, response);
     }
 
     [Fact]
@@ -76,7 +75,7 @@ public sealed class SignInTests(SharedServers shared) : IClassFixture<SharedServ
     {
         var server = await shared.GetServerAsync();
         using var response = await server.LoginAsync("admin", new string('x', 9_000));
-        await Problem.AssertAsync(HttpStatusCode.RequestEntityTooLarge, "TOO_LARGE", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.RequestEntityTooLarge, "TOO_LARGE", response);
     }
 
     [Fact]
@@ -84,7 +83,7 @@ public sealed class SignInTests(SharedServers shared) : IClassFixture<SharedServ
     {
         await using var server = await TestServer.StartAsync(password: null);
         using var response = await server.LoginAsync();
-        var problem = await Problem.AssertAsync(HttpStatusCode.Conflict, "NO_ACCOUNT", response);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "NO_ACCOUNT", response);
         Assert.Contains(
             "JARVIS_ADMIN_PASSWORD_FILE",
             problem.GetProperty("detail").GetString(),
@@ -99,7 +98,7 @@ public sealed class SignInTests(SharedServers shared) : IClassFixture<SharedServ
     {
         await using var server = await TestServer.StartAsync(password: password);
         using var response = await server.LoginAsync(password: "short");
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "NO_ACCOUNT", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "NO_ACCOUNT", response);
     }
 
     [Fact]
@@ -114,9 +113,9 @@ public sealed class SignInTests(SharedServers shared) : IClassFixture<SharedServ
 
         await using var restarted = await TestServer.StartAsync(data: data.Path, password: "another password");
         using var old = await restarted.LoginAsync();
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", old);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", old);
         using var me = await restarted.SendAsync(HttpMethod.Get, "/api/auth/me", before.Access);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
         await restarted.SignInAsync(password: "another password");
     }
 
@@ -150,9 +149,9 @@ public sealed class SignInTests(SharedServers shared) : IClassFixture<SharedServ
         await using var server = await TestServer.StartAsync(data: data.Path);
 
         using var wrong = await server.LoginAsync(password: "wrong");
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", wrong);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", wrong);
         using var other = await server.LoginAsync(user: "root");
-        var refusal = await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", other);
+        var refusal = await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", other);
         Assert.StartsWith(
             "The database is unavailable",
             refusal.GetProperty("detail").GetString(),

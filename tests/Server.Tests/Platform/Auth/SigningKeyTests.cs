@@ -1,6 +1,6 @@
-using Jarvis.Server.Auth;
+using Jarvis.Platform.Auth;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 public sealed class SigningKeyTests
 {

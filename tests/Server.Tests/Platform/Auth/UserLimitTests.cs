@@ -1,10 +1,9 @@
-using Jarvis.Server.Assistant.StandingRequests;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Realtime;
+using Jarvis.Assistant.Chat;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>One user cannot use up a limit that all users share.</summary>
 [WithWorkers(WorkerGroups.Monitoring | WorkerGroups.Notifications | WorkerGroups.Assistant | WorkerGroups.Automation)]

@@ -1,13 +1,13 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServers>
 {
@@ -75,7 +75,7 @@ public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServe
             },
             admin.Access
         );
-        var problem = await Problem.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", response);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", response);
         Assert.True(problem.GetProperty("errors").TryGetProperty(field, out _), problem.ToString());
     }
 
@@ -95,16 +95,16 @@ public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServe
             },
             admin.Access
         );
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "USER_EXISTS", taken);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "USER_EXISTS", taken);
         using var changed = await server.SendAsync(
             HttpMethod.Patch,
             "/api/users/nobody",
             new { role = "viewer" },
             admin.Access
         );
-        await Problem.AssertAsync(HttpStatusCode.NotFound, "USER_UNKNOWN", changed);
+        await ProblemResponse.AssertAsync(HttpStatusCode.NotFound, "USER_UNKNOWN", changed);
         using var removed = await server.SendAsync(HttpMethod.Delete, "/api/users/nobody", admin.Access);
-        await Problem.AssertAsync(HttpStatusCode.NotFound, "USER_UNKNOWN", removed);
+        await ProblemResponse.AssertAsync(HttpStatusCode.NotFound, "USER_UNKNOWN", removed);
     }
 
     [Fact]
@@ -118,9 +118,9 @@ public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServe
             new { role = "viewer", password = "some password" },
             admin.Access
         );
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "LAST_ADMIN", demoted);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "LAST_ADMIN", demoted);
         using var removed = await server.SendAsync(HttpMethod.Delete, "/api/users/admin", admin.Access);
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "LAST_ADMIN", removed);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "LAST_ADMIN", removed);
         await server.SignInAsync();
 
         await server.AddAccountAsync("second", AccountRole.Admin, "some password");
@@ -177,13 +177,13 @@ public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServe
         foreach (var session in (SignedInUser[])[first, second])
         {
             using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", session.Access);
-            await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
             using var refreshed = await server.SendAsync(
                 HttpMethod.Post,
                 "/api/auth/refresh",
                 cookie: session.RefreshCookie
             );
-            await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
         }
 
         await AssertEventAsync(server, body is null ? "user.removed" : "user.changed", "admin", null);
@@ -210,7 +210,7 @@ public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServe
         Assert.Equal(HttpStatusCode.OK, changed.StatusCode);
         slow.Release();
         using var response = await pendingLogin;
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", response);
         Assert.Equal(
             "viewer",
             (await server.SignInAsync("somebody", "some password")).Body.GetProperty("role").GetString()
@@ -249,9 +249,9 @@ public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServe
         await hub.ClosesImmediatelyAsync();
         await GetAsync(server, "/api/auth/me", currentSession);
         using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", otherSession.Access);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
         using var old = await server.LoginAsync();
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", old);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", old);
         await server.SignInAsync(password: "the next password");
         await AssertEventAsync(server, "password.changed", "admin", null);
     }
@@ -269,7 +269,7 @@ public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServe
                 new { current = "wrong", next = "the next password" },
                 session.Access
             );
-            await Problem.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_WRONG", wrong);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_WRONG", wrong);
         }
 
         using var correct = await server.SendAsync(
@@ -278,7 +278,7 @@ public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServe
             new { current = TestServer.Password, next = "the next password" },
             session.Access
         );
-        await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", correct);
+        await ProblemResponse.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", correct);
     }
 
     internal static async Task<JsonElement> GetAsync(TestServer server, string path, SignedInUser session)

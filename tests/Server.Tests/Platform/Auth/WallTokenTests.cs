@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 
-namespace Jarvis.Server.Tests.Auth;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 public sealed class WallTokenTests(SharedServers shared) : IClassFixture<SharedServers>
 {
@@ -50,7 +50,7 @@ public sealed class WallTokenTests(SharedServers shared) : IClassFixture<SharedS
                 new { current = token, next = "some password" },
                 wall.Access
             );
-            await Problem.AssertAsync(HttpStatusCode.Forbidden, "FORBIDDEN", refused);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "FORBIDDEN", refused);
         }
 
         server.Time.Advance(TimeSpan.FromMinutes(20));
@@ -87,12 +87,12 @@ public sealed class WallTokenTests(SharedServers shared) : IClassFixture<SharedS
         Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
         await hub.ClosesImmediatelyAsync();
         using var refreshed = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: wall.RefreshCookie);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
         using var again = await server.SendAsync(HttpMethod.Post, "/api/auth/wall", new { token });
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "WALL_TOKEN", again);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "WALL_TOKEN", again);
         await UsersTests.GetAsync(server, "/api/clusters", other);
         using var removedAgain = await server.SendAsync(HttpMethod.Delete, $"/api/wall/{id}", admin.Access);
-        await Problem.AssertAsync(HttpStatusCode.NotFound, "WALL_UNKNOWN", removedAgain);
+        await ProblemResponse.AssertAsync(HttpStatusCode.NotFound, "WALL_UNKNOWN", removedAgain);
         await UsersTests.AssertEventAsync(server, "wall.removed", "admin", "admin removed the wall link Kitchen");
     }
 
@@ -109,9 +109,9 @@ public sealed class WallTokenTests(SharedServers shared) : IClassFixture<SharedS
         var later = await SignedInUser.ReadAsync(refreshed);
         server.Time.Advance(TimeSpan.FromHours(1));
         using var late = await server.SendAsync(HttpMethod.Get, "/hubs/events", cookie: later.HubCookie);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", late);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", late);
         using var again = await server.SendAsync(HttpMethod.Post, "/api/auth/wall", new { token });
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "WALL_TOKEN", again);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "WALL_TOKEN", again);
     }
 
     [Fact]
@@ -156,11 +156,11 @@ public sealed class WallTokenTests(SharedServers shared) : IClassFixture<SharedS
         for (var i = 0; i < 5; i++)
         {
             using var wrong = await server.SendAsync(HttpMethod.Post, "/api/auth/wall", new { token = $"wrong{i}" });
-            await Problem.AssertAsync(HttpStatusCode.Unauthorized, "WALL_TOKEN", wrong);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "WALL_TOKEN", wrong);
         }
 
         using var throttled = await server.SendAsync(HttpMethod.Post, "/api/auth/wall", new { token = "wrong" });
-        await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", throttled);
+        await ProblemResponse.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", throttled);
         await SignInAsync(server, token);
     }
 
@@ -175,7 +175,7 @@ public sealed class WallTokenTests(SharedServers shared) : IClassFixture<SharedS
         var server = await shared.GetServerAsync();
         var admin = await server.SignInAsync();
         using var response = await server.SendAsync(HttpMethod.Post, "/api/wall", new { name, days }, admin.Access);
-        await Problem.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", response);
     }
 
     internal static async Task<(string Id, string Token)> AddAsync(

@@ -1,8 +1,8 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Tests.Platform;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class ResultUnitsTests
 {

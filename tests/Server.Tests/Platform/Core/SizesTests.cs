@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Platform;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class SizesTests
 {

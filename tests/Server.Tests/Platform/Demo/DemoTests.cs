@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Demo;
+namespace Jarvis.Server.Tests.Platform.Demo;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class DemoTests

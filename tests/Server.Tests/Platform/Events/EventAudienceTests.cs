@@ -1,6 +1,6 @@
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Tests.Events;
+namespace Jarvis.Server.Tests.Platform.Events;
 
 public sealed class EventAudienceTests
 {

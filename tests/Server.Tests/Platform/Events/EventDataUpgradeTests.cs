@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.Polling;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Events;
+namespace Jarvis.Server.Tests.Platform.Events;
 
 public sealed class EventDataUpgradeTests
 {

@@ -1,10 +1,10 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Events;
+namespace Jarvis.Server.Tests.Platform.Events;
 
 /// <summary>An event log in its own folder, which can be closed, tampered with and reopened.</summary>
 internal sealed class EventLogFixture : IAsyncDisposable

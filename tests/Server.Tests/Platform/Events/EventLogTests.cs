@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Tests.Events;
+namespace Jarvis.Server.Tests.Platform.Events;
 
 public sealed class EventLogTests
 {

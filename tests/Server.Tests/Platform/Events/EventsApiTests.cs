@@ -3,8 +3,8 @@ using System.Net.Http.Json;
 using System.Security.Claims;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Tests.Events;
+namespace Jarvis.Server.Tests.Platform.Events;
 
 public sealed class EventsApiTests : IAsyncLifetime
 {

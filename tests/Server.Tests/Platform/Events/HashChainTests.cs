@@ -1,7 +1,7 @@
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Tests.Events;
+namespace Jarvis.Server.Tests.Platform.Events;
 
 public sealed class HashChainTests
 {

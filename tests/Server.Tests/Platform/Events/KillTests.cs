@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Events;
+namespace Jarvis.Server.Tests.Platform.Events;
 
 [Trait(TestLevel.Name, TestLevel.Long)]
 public sealed class KillTests

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Events;
+namespace Jarvis.Server.Tests.Platform.Events;
 
 public sealed class RetentionTests
 {

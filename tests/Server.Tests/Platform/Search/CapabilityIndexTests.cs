@@ -1,9 +1,8 @@
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Search;
-using Jarvis.Server.Search.Manual;
 
-namespace Jarvis.Server.Tests.Search;
+namespace Jarvis.Server.Tests.Platform.Search;
 
 /// <summary>The product's entries, searched by words only.</summary>
 public sealed partial class CapabilityIndexTests(WordIndexFixture fixture) : IClassFixture<WordIndexFixture>

@@ -1,11 +1,9 @@
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Search;
-using Jarvis.Server.Search.Embeddings;
-using Jarvis.Server.Search.Manual;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Search;
+namespace Jarvis.Server.Tests.Platform.Search;
 
 /// <summary>A capability index with its own model and cache, without a server.</summary>
 internal sealed class IndexRig : IDisposable

@@ -1,9 +1,8 @@
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Search;
-using Jarvis.Server.Search.Manual;
-using Jarvis.Server.Tests.Assistant.Memory;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
+using Jarvis.Server.Tests.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Search;
+namespace Jarvis.Server.Tests.Platform.Search;
 
 /// <summary>
 /// Scores the search of the manual on <c>manual-questions.tsv</c>. The questions and their sections are model-labelled.

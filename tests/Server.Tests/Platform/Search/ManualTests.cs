@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Monitoring.Runbooks.Custom;
-using Jarvis.Server.Search.Manual;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Tests.Search;
+namespace Jarvis.Server.Tests.Platform.Search;
 
 public sealed partial class ManualTests
 {

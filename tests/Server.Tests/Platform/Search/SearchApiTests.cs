@@ -2,9 +2,9 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
+using Jarvis.Platform.Auth;
 
-namespace Jarvis.Server.Tests.Search;
+namespace Jarvis.Server.Tests.Platform.Search;
 
 [WithWorkers(WorkerGroups.Notifications | WorkerGroups.Home)]
 public sealed class SearchApiTests(SharedServers shared) : IClassFixture<SharedServers>

@@ -1,10 +1,9 @@
-using Jarvis.Server.Search;
-using Jarvis.Server.Search.Embeddings;
-using Jarvis.Server.Tests.Assistant.Memory;
+using Jarvis.Platform.Search;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Search;
+namespace Jarvis.Server.Tests.Platform.Search;
 
 public sealed class SemanticSearchTests(ITestOutputHelper output)
 {

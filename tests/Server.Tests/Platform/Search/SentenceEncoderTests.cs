@@ -1,8 +1,8 @@
 using System.Numerics.Tensors;
-using Jarvis.Server.Search.Embeddings;
-using Jarvis.Server.Tests.Assistant.Memory;
+using Jarvis.Platform.Search;
+using Jarvis.Server.Tests.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Search;
+namespace Jarvis.Server.Tests.Platform.Search;
 
 public sealed class SentenceEncoderTests
 {

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net;
-using Jarvis.Server.WebAccess;
+using Jarvis.Platform.WebAccess;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
 
-namespace Jarvis.Server.Tests.WebAccess;
+namespace Jarvis.Server.Tests.Platform.WebAccess;
 
 /// <summary>
 /// A web server on the loopback interface, allowed in the egress settings as <c>files.test</c>, with a fake DNS

@@ -1,7 +1,7 @@
+using Jarvis.Platform.WebAccess;
 using Jarvis.Safety;
-using Jarvis.Server.WebAccess;
 
-namespace Jarvis.Server.Tests.WebAccess;
+namespace Jarvis.Server.Tests.Platform.WebAccess;
 
 public sealed class WebExfiltrationGuardTests
 {

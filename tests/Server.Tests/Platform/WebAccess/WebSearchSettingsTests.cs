@@ -1,15 +1,15 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
+using Jarvis.Platform.Search;
+using Jarvis.Platform.WebAccess;
 using Jarvis.Safety;
-using Jarvis.Server.Search;
-using Jarvis.Server.WebAccess;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using static System.Net.Http.HttpMethod;
 using static System.Net.HttpStatusCode;
 
-namespace Jarvis.Server.Tests.WebAccess;
+namespace Jarvis.Server.Tests.Platform.WebAccess;
 
 public sealed class WebSearchSettingsTests
 {

@@ -2,12 +2,12 @@ using System.Collections.Concurrent;
 using System.Text;
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.WebAccess;
+namespace Jarvis.Server.Tests.Platform.WebAccess;
 
 /// <summary>Uses pages from a real web server and a fake SearXNG.</summary>
 [WithWorkers(WorkerGroups.Monitoring)]

@@ -1,6 +1,6 @@
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Tests.Cli;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class AuditVerifyTests : IDisposable

@@ -1,12 +1,11 @@
 using System.Net;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Cli;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 /// <summary>A backup never contains half of a change.</summary>
 [WithWorkers(WorkerGroups.All)]

@@ -1,6 +1,6 @@
 using System.Runtime.Versioning;
 
-namespace Jarvis.Server.Tests.Cli;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 [UnsupportedOSPlatform("windows")]
 [WithWorkers(WorkerGroups.All)]

@@ -2,7 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Server.Cli;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Cli;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 /// <summary>Runs a command and captures its exit code and output.</summary>
 internal sealed record CliRun(int Code, string Output, string Error)

@@ -1,6 +1,6 @@
 using Jarvis.Server.Cli;
 
-namespace Jarvis.Server.Tests.Cli;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 public sealed class CommandFailureTests : IDisposable
 {

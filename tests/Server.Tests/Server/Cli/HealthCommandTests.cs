@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace Jarvis.Server.Tests.Cli;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class HealthCommandTests

@@ -1,8 +1,8 @@
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Cli;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Platform.Persistence;
 
-namespace Jarvis.Server.Tests.Cli;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 public sealed class InterruptedKeywordResetTests : IDisposable
 {

@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text;
 using Jarvis.Server.Cli;
 
-namespace Jarvis.Server.Tests.Cli;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 /// <summary>The program in its own process. It has no capabilities, so permissions apply even if the tests run as root.</summary>
 internal sealed class JarvisProcess : IDisposable

@@ -1,7 +1,7 @@
-using Jarvis.Server.Cli.Diagnostics;
+using Jarvis.Server.Cli;
 using Microsoft.Extensions.Configuration;
 
-namespace Jarvis.Server.Tests.Cli;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 public sealed class PasswordFilePathTests
 {

@@ -1,9 +1,8 @@
 using System.Net;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
+using Jarvis.Platform.Auth;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Cli;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class ResetPasswordTests : IDisposable
@@ -130,7 +129,7 @@ public sealed class ResetPasswordTests : IDisposable
         Assert.Equal((0, ""), (run.Code, run.Error));
         await using var restarted = await TestServer.StartAsync(settings, _folder.Path, password: null);
         using var old = await restarted.LoginAsync();
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", old);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", old);
         await restarted.SignInAsync("admin", NewPassword);
     }
 
@@ -162,7 +161,7 @@ public sealed class ResetPasswordTests : IDisposable
         Assert.Contains($"the password was changed, but {file} could not be", run.Error, StringComparison.Ordinal);
         await using var restarted = await TestServer.StartAsync(settings, _folder.Path, password: null);
         using var old = await restarted.LoginAsync();
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", old);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", old);
         await restarted.SignInAsync("admin", NewPassword);
     }
 

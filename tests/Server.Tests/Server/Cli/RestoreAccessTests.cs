@@ -1,19 +1,17 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.ApiKeys;
-using Jarvis.Server.Automation.Power;
-using Jarvis.Server.Automation.Power.Plans;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Tests.Auth;
+using Jarvis.Automation.Schedules;
+using Jarvis.Gate.Hosting;
+using Jarvis.Maintenance.Power;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Safety;
 using Jarvis.Server.Tests.Compatibility.Data;
+using Jarvis.Server.Tests.Platform.Auth;
 using Microsoft.Extensions.DependencyInjection;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Tests.Cli;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 /// <summary>A restore over a data folder brings back no access that was revoked since the backup.</summary>
 [WithWorkers(WorkerGroups.All)]
@@ -83,7 +81,7 @@ public sealed class RestoreAccessTests : IDisposable
         {
             User = "admin",
             Session = "",
-            Role = Jarvis.Safety.Role.Admin,
+            Role = Role.Admin,
         };
         var kept = Jarvis.Safety.FileRecipient.ForKey("kept", Guid.NewGuid());
         var revoked = Jarvis.Safety.FileRecipient.ForKey("revoked", Guid.NewGuid());
@@ -142,7 +140,7 @@ public sealed class RestoreAccessTests : IDisposable
 
         await using var restored = await TestServer.StartAsync(data: Data, time: server.Time);
         var callers = restored.Services.GetRequiredService<ApiKeyCallerFactory>();
-        Assert.Equal(Jarvis.Safety.Role.Viewer, (await callers.CreateMcpCallerAsync(ada.Key, Cancellation))?.Role);
+        Assert.Equal(Role.Viewer, (await callers.CreateMcpCallerAsync(ada.Key, Cancellation))?.Role);
     }
 
     [Fact]

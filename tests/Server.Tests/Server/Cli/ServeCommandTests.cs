@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Tests.Cli;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 public sealed class ServeCommandTests : IDisposable
 {

@@ -1,13 +1,12 @@
 using System.Net;
 using System.Net.Sockets;
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Server.Evaluation;
-using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Cli;
+using Jarvis.Server.Tests.Server.Cli;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Evaluation;
+namespace Jarvis.Server.Tests.Server.Evaluation;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class EvalCommandTests : IDisposable

@@ -1,10 +1,9 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Loop;
+using Jarvis.Assistant.Chat;
 using Jarvis.Server.Evaluation;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Evaluation;
+namespace Jarvis.Server.Tests.Server.Evaluation;
 
 /// <summary>Plays the jobs of <c>jarvis eval</c> with the correct calls scripted.</summary>
 [WithWorkers(WorkerGroups.AllButMonitor)]

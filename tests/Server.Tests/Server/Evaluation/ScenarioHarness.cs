@@ -1,18 +1,14 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Evaluation;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Evaluation;
+namespace Jarvis.Server.Tests.Server.Evaluation;
 
 /// <summary>Plays and judges scenarios as <c>jarvis eval</c> does, but on a fake clock and with every tool available.</summary>
 internal sealed class ScenarioHarness : IScenarioHost, IAsyncDisposable

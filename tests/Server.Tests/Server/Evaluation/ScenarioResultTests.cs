@@ -1,12 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Assistant.Chat;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Evaluation;
 
-namespace Jarvis.Server.Tests.Evaluation;
+namespace Jarvis.Server.Tests.Server.Evaluation;
 
 public sealed class ScenarioResultTests
 {

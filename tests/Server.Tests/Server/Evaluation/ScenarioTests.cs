@@ -1,12 +1,11 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Loop;
+using Jarvis.Assistant.Chat;
 using Jarvis.Server.Evaluation;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Server.Tests.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Evaluation;
+namespace Jarvis.Server.Tests.Server.Evaluation;
 
 /// <summary>
 /// Runs scenarios end to end, and compares the final cluster state with the state after running the reference calls

@@ -3,9 +3,9 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Evaluation;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Server.Tests.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Evaluation;
+namespace Jarvis.Server.Tests.Server.Evaluation;
 
 /// <summary>
 /// Scripted models that are good, idle, destructive or gullible. They are the controls that show that the scores are

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Jarvis.Server.Evaluation;
 
-namespace Jarvis.Server.Tests.Evaluation;
+namespace Jarvis.Server.Tests.Server.Evaluation;
 
 public sealed class StateComparerTests
 {

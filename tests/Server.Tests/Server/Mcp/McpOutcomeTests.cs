@@ -3,9 +3,9 @@ using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Mcp.McpTestClient;
+using static Jarvis.Server.Tests.Server.Mcp.McpTestClient;
 
-namespace Jarvis.Server.Tests.Mcp;
+namespace Jarvis.Server.Tests.Server.Mcp;
 
 /// <summary>An MCP client sees the plan of an approval, and waits for outcomes without starting calls.</summary>
 public sealed class McpOutcomeTests

@@ -2,9 +2,9 @@ using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Mcp.McpTestClient;
+using static Jarvis.Server.Tests.Server.Mcp.McpTestClient;
 
-namespace Jarvis.Server.Tests.Mcp;
+namespace Jarvis.Server.Tests.Server.Mcp;
 
 /// <summary>An MCP client can tell reads from changes, and a read-only command in a guest counts as a read.</summary>
 public sealed class McpReadTests

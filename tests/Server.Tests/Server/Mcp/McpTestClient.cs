@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Tests.Gate;
+using Jarvis.Server.Tests.Gate.Hosting;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Mcp;
+namespace Jarvis.Server.Tests.Server.Mcp;
 
 /// <summary>An MCP client with its own API key. The fake clock advances while it waits for a response.</summary>
 internal sealed class McpTestClient(ToolRig rig, string key)

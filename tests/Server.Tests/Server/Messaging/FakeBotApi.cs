@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
-namespace Jarvis.Server.Tests.Messaging;
+namespace Jarvis.Server.Tests.Server.Messaging;
 
 /// <summary>A message that the bot has sent, as the user sees it now. <c>Buttons</c> maps labels to their data.</summary>
 internal sealed record BotMessage(int Id, long ChatId, string Text, IReadOnlyDictionary<string, string> Buttons)

@@ -1,8 +1,8 @@
 using System.Buffers.Binary;
 using System.IO.Compression;
-using Jarvis.Server.Messaging.Chat;
+using Jarvis.Server.Messaging;
 
-namespace Jarvis.Server.Tests.Messaging;
+namespace Jarvis.Server.Tests.Server.Messaging;
 
 public sealed class LineChartTests
 {

@@ -1,8 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Messaging;
-using Jarvis.Server.Messaging.Buttons;
 
-namespace Jarvis.Server.Tests.Messaging;
+namespace Jarvis.Server.Tests.Server.Messaging;
 
 public sealed class MessengerTextTests
 {

@@ -1,12 +1,11 @@
 using System.Net;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Auth.SecondFactors;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Platform.Auth;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Messaging.TelegramRig;
+using static Jarvis.Server.Tests.Server.Messaging.TelegramRig;
 
-namespace Jarvis.Server.Tests.Messaging;
+namespace Jarvis.Server.Tests.Server.Messaging;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 [WithWorkers(WorkerGroups.Other)]

@@ -1,12 +1,12 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Tests.Operations;
-using static Jarvis.Server.Tests.Messaging.TelegramRig;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
+using static Jarvis.Server.Tests.Server.Messaging.TelegramRig;
 
-namespace Jarvis.Server.Tests.Messaging;
+namespace Jarvis.Server.Tests.Server.Messaging;
 
 public sealed class TelegramApprovalTests
 {

@@ -1,12 +1,12 @@
 using System.Text.Json.Nodes;
+using Jarvis.Assistant.Chat;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Monitoring.Incidents;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Messaging.TelegramRig;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
+using static Jarvis.Server.Tests.Server.Messaging.TelegramRig;
 
-namespace Jarvis.Server.Tests.Messaging;
+namespace Jarvis.Server.Tests.Server.Messaging;
 
 public sealed class TelegramChatTests
 {

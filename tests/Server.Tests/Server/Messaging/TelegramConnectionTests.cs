@@ -4,9 +4,9 @@ using System.Net;
 using System.Net.Http.Json;
 using Jarvis.Server.Messaging;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Messaging.TelegramRig;
+using static Jarvis.Server.Tests.Server.Messaging.TelegramRig;
 
-namespace Jarvis.Server.Tests.Messaging;
+namespace Jarvis.Server.Tests.Server.Messaging;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class TelegramConnectionTests

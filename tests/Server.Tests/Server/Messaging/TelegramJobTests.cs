@@ -1,10 +1,10 @@
+using Jarvis.Assistant.Chat;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Automation.Jobs.JobTestSupport;
-using static Jarvis.Server.Tests.Messaging.TelegramRig;
+using static Jarvis.Server.Tests.Server.Messaging.TelegramRig;
 
-namespace Jarvis.Server.Tests.Messaging;
+namespace Jarvis.Server.Tests.Server.Messaging;
 
 public sealed class TelegramJobTests
 {

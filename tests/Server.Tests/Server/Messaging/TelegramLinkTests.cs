@@ -1,11 +1,11 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Platform.Auth;
+using Jarvis.Server.Tests.Connections.Notifications;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Messaging.TelegramRig;
+using static Jarvis.Server.Tests.Server.Messaging.TelegramRig;
 
-namespace Jarvis.Server.Tests.Messaging;
+namespace Jarvis.Server.Tests.Server.Messaging;
 
 [WithWorkers(WorkerGroups.Assistant)]
 public sealed class TelegramLinkTests
@@ -90,7 +90,7 @@ public sealed class TelegramLinkTests
         async Task AssertRefusedAsync(HttpMethod method, string path, object body, HttpStatusCode status, string code)
         {
             using var response = await server.SendAsync(method, path, body, rig.AdminToken);
-            await Problem.AssertAsync(status, code, response);
+            await ProblemResponse.AssertAsync(status, code, response);
         }
     }
 

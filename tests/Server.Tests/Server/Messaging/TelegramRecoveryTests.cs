@@ -1,6 +1,6 @@
-using static Jarvis.Server.Tests.Messaging.TelegramRig;
+using static Jarvis.Server.Tests.Server.Messaging.TelegramRig;
 
-namespace Jarvis.Server.Tests.Messaging;
+namespace Jarvis.Server.Tests.Server.Messaging;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class TelegramRecoveryTests

@@ -1,9 +1,8 @@
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Monitoring;
-using static Jarvis.Server.Tests.Messaging.TelegramRig;
+using Jarvis.Server.Tests.Monitoring.Problems;
+using static Jarvis.Server.Tests.Server.Messaging.TelegramRig;
 
-namespace Jarvis.Server.Tests.Messaging;
+namespace Jarvis.Server.Tests.Server.Messaging;
 
 [WithWorkers(WorkerGroups.Assistant)]
 public sealed class TelegramRequestTests

@@ -1,13 +1,12 @@
 using System.Net;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Messaging.TelegramRig;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
-using AccountStore = Jarvis.Server.Auth.Accounts.AccountStore;
+using static Jarvis.Server.Tests.Server.Messaging.TelegramRig;
 
-namespace Jarvis.Server.Tests.Messaging;
+namespace Jarvis.Server.Tests.Server.Messaging;
 
 /// <summary>A channel that sends to a linked user's chat.</summary>
 [WithWorkers(WorkerGroups.Other)]

@@ -2,10 +2,11 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Auth;
 using Jarvis.Server.Setup;
-using Jarvis.Server.Tests.Auth;
+using Jarvis.Server.Tests.Platform.Auth;
 
-namespace Jarvis.Server.Tests.Setup;
+namespace Jarvis.Server.Tests.Server.Setup;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed partial class SetupTests
@@ -57,7 +58,7 @@ public sealed partial class SetupTests
                 password = Password,
             }
         );
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "SETUP_DONE", secondAttempt);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "SETUP_DONE", secondAttempt);
     }
 
     [Fact]
@@ -77,7 +78,7 @@ public sealed partial class SetupTests
                     password = Password,
                 }
             );
-            await Problem.AssertAsync(HttpStatusCode.Forbidden, "SETUP_TOKEN", wrong);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "SETUP_TOKEN", wrong);
         }
 
         using var throttled = await server.SendAsync(
@@ -90,7 +91,7 @@ public sealed partial class SetupTests
                 password = Password,
             }
         );
-        await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", throttled);
+        await ProblemResponse.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", throttled);
         using var invalid = await server.SendAsync(
             HttpMethod.Post,
             "/api/setup/admin",
@@ -101,7 +102,7 @@ public sealed partial class SetupTests
                 password = "short",
             }
         );
-        var errors = (await Problem.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", invalid)).GetProperty(
+        var errors = (await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", invalid)).GetProperty(
             "errors"
         );
         Assert.Equal(["password", "user"], errors.EnumerateObject().Select(e => e.Name).Order(StringComparer.Ordinal));
@@ -178,7 +179,7 @@ public sealed partial class SetupTests
                     password = Password,
                 }
             );
-            await Problem.AssertAsync(HttpStatusCode.Forbidden, "SETUP_TOKEN", old);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "SETUP_TOKEN", old);
             using var created = await restarted.SendAsync(
                 HttpMethod.Post,
                 "/api/setup/admin",
@@ -214,7 +215,7 @@ public sealed partial class SetupTests
                 password = Password,
             }
         );
-        await Problem.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", early);
+        await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", early);
 
         File.Delete(data.File("jarvis.db"));
         await server.Time.RunUntilAsync(
@@ -254,7 +255,7 @@ public sealed partial class SetupTests
                 password = Password,
             }
         );
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "SETUP_DONE", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "SETUP_DONE", response);
     }
 
     [Fact]
@@ -270,7 +271,7 @@ public sealed partial class SetupTests
                 .EnumerateArray()
                 .Select(s => s.GetProperty("id").GetString() + (s.GetProperty("done").GetBoolean() ? " done" : ""))
         );
-        await server.AddAccountAsync("somebody", Jarvis.Server.Auth.Accounts.AccountRole.Operator, "some password");
+        await server.AddAccountAsync("somebody", AccountRole.Operator, "some password");
         Assert.Equal(
             (false, false, 0),
             await GetStateAsync(server, await server.SignInAsync("somebody", "some password"))

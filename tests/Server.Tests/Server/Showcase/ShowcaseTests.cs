@@ -1,25 +1,24 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Automation.RollingUpdates;
-using Jarvis.Server.Capacity;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Events;
-using Jarvis.Server.Investigation.Lab;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks.Reports;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Capacity;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Maintenance.Watchers;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Monitoring.Reports;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Demo;
+using Jarvis.Platform.Events;
 using Jarvis.Server.Showcase;
-using Jarvis.Server.Tests.Automation.Power;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Maintenance.Power;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Watchers;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Showcase;
+namespace Jarvis.Server.Tests.Server.Showcase;
 
 /// <summary>The demo as a visitor gets it. No test here sets an approval passphrase.</summary>
 [WithWorkers(WorkerGroups.All)]
@@ -379,7 +378,7 @@ public sealed class ShowcaseTests
     {
         await using var rig = await StartAsync("three-nodes", []);
         var server = rig.Tools.Cluster.Server;
-        await server.AddAccountAsync("vera", Server.Auth.Accounts.AccountRole.Viewer, TestServer.Password);
+        await server.AddAccountAsync("vera", AccountRole.Viewer, TestServer.Password);
         var viewer = await server.SignInAsync("vera");
 
         await rig.SendAsync(HttpMethod.Post, $"{Scenes}/job", null, HttpStatusCode.NoContent);

@@ -1,12 +1,12 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Consistency;
-using Jarvis.Server.Tests.Gate;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Server.Tests.Gate.Hosting;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.StartPages;
+namespace Jarvis.Server.Tests.Server.StartPages;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class StatusApiTests

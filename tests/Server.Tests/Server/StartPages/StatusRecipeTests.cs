@@ -1,12 +1,12 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Power;
 using Jarvis.Server.StartPages;
-using Jarvis.Server.Tests.Assistant.Memory;
-using Jarvis.Server.Ups;
+using Jarvis.Server.Tests.Assistant.Chat;
 using YamlDotNet.RepresentationModel;
 
-namespace Jarvis.Server.Tests.StartPages;
+namespace Jarvis.Server.Tests.Server.StartPages;
 
 /// <summary>Keeps the manual's field table and recipes in step with the endpoint.</summary>
 public sealed partial class StatusRecipeTests

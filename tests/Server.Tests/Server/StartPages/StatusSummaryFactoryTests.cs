@@ -1,11 +1,11 @@
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Problems;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Maintenance.Power;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Server.StartPages;
-using Jarvis.Server.Ups;
-using OpenProblem = Jarvis.Server.Monitoring.Problems.Problem;
+using OpenProblem = Jarvis.Monitoring.Problems.Problem;
 
-namespace Jarvis.Server.Tests.StartPages;
+namespace Jarvis.Server.Tests.Server.StartPages;
 
 public sealed class StatusSummaryFactoryTests
 {

@@ -2,13 +2,12 @@ using System.Net;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using Jarvis.Server.Voice;
-using Jarvis.Server.Voice.Audio;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
-namespace Jarvis.Server.Tests.Voice;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 /// <summary>How the fake speech server responds.</summary>
 public enum SpeechServerBehavior

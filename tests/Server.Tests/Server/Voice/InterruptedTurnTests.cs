@@ -1,9 +1,9 @@
 using System.Diagnostics;
-using Jarvis.Server.Tests.Hosts.Terminals;
+using Jarvis.Server.Tests.Connections.Hosts;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Voice;
 
-namespace Jarvis.Server.Tests.Voice;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 /// <summary>Measures the resources of the whole process.</summary>
 [Collection(nameof(NonParallelTestGroup))]

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
-using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Voice;
 
-namespace Jarvis.Server.Tests.Voice;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 /// <summary>Decodes Opus, as a browser does.</summary>
 internal sealed class OpusDecoder : IDisposable

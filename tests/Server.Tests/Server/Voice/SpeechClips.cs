@@ -1,7 +1,7 @@
-using Jarvis.Server.Tests.Assistant.Memory;
-using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Tests.Assistant.Chat;
+using Jarvis.Server.Voice;
 
-namespace Jarvis.Server.Tests.Voice;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 /// <summary>Creates test speech with the voices of flite and espeak-ng.</summary>
 internal static class SpeechClips

@@ -2,18 +2,15 @@ using System.Collections.Concurrent;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
+using Jarvis.Platform.Auth;
 using Jarvis.Server.Voice;
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Recognition;
-using Jarvis.Server.Voice.Sessions;
-using Jarvis.Server.Voice.Synthesis;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
-namespace Jarvis.Server.Tests.Voice;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 /// <summary>Each fake has the paths, bodies and content types of the server version that it is named after.</summary>
 [WithWorkers(WorkerGroups.All)]
@@ -132,7 +129,7 @@ public sealed class SpeechContractTests
             ("Voice:SpeechUrl", speechServer.Urls.Single()),
             ("Voice:SpeechContract", "Piper"),
         ]);
-        await server.AddAccountAsync("viewer", Jarvis.Server.Auth.Accounts.AccountRole.Viewer, "some password");
+        await server.AddAccountAsync("viewer", AccountRole.Viewer, "some password");
         var service = server.Services.GetRequiredService<VoiceService>();
 
         foreach (var text in (string[])["One.", "Two."])

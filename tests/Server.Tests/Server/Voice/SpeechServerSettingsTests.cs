@@ -1,12 +1,12 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Voice.Sessions;
+using Jarvis.Platform.Auth;
+using Jarvis.Server.Voice;
 using Microsoft.Extensions.DependencyInjection;
 using static System.Net.Http.HttpMethod;
 using static System.Net.HttpStatusCode;
 
-namespace Jarvis.Server.Tests.Voice;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class SpeechServerSettingsTests

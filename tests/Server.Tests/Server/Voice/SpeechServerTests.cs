@@ -1,13 +1,10 @@
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Voice;
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Recognition;
-using Jarvis.Server.Voice.Synthesis;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Voice;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 [WithWorkers(WorkerGroups.Assistant)]
 public sealed class SpeechServerTests

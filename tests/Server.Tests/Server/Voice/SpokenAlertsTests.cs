@@ -1,11 +1,11 @@
 using System.Text.Json;
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Voice.Sessions;
+using Jarvis.Server.Voice;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Voice;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 /// <summary>Alerts that a device reads aloud automatically.</summary>
 [WithWorkers(WorkerGroups.Home)]

@@ -1,7 +1,6 @@
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Synthesis;
+using Jarvis.Server.Voice;
 
-namespace Jarvis.Server.Tests.Voice;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 /// <summary>Spoken commands for the simulated three-node cluster, and the voices that say them.</summary>
 internal static class SpokenCommands

@@ -1,14 +1,13 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Assistant.Chat;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Voice;
 using MessagePack;
 using Microsoft.AspNetCore.SignalR.Client;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Voice;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 /// <summary>A voice client that connects like a browser.</summary>
 internal sealed class TestVoiceDevice : IAsyncDisposable

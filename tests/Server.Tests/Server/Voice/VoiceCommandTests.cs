@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Voice;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 /// <summary>End-to-end tests of spoken commands, from audio to their effect on the simulated cluster.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

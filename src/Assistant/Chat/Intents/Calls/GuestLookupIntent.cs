@@ -1,10 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Intents.Calls;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Creates the read of a guest that finds an argument of a change, such as a disk or a snapshot.</summary>
 internal static class GuestLookupIntent

@@ -1,8 +1,7 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Intents.Calls;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Identifies the guest or node of a tool call, with its cluster if there are several.</summary>
 internal static class TargetArguments

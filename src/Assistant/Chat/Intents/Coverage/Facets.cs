@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace Jarvis.Server.Assistant.Intents.Coverage;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Returns the <c>lexicon.txt</c> sections (facets) whose words an intent accounts for. Used to detect words that the

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents.Parsing;
 
-namespace Jarvis.Server.Assistant.Intents.Coverage;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Word patterns by section, read from <c>lexicon.txt</c>. Immutable after construction.</summary>
 internal sealed partial class Lexicon

@@ -1,6 +1,4 @@
-using Jarvis.Server.Assistant.Intents.Parsing;
-
-namespace Jarvis.Server.Assistant.Intents.Coverage;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Why a message was not understood.</summary>
 internal enum MissKind

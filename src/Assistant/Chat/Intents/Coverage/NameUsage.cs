@@ -1,9 +1,7 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Intents.Coverage;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Determines which names and values of a message the tool calls of an interpretation use.</summary>
 internal sealed class NameUsage(Intent.ToolCalls calls, Utterance message, HomeEntityNames homeNames)

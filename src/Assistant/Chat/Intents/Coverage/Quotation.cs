@@ -1,7 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Assistant.Intents.Coverage;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Quotes parts of a message.</summary>
 internal static class Quotation

@@ -1,6 +1,4 @@
-using Jarvis.Server.Assistant.Intents.Parsing;
-
-namespace Jarvis.Server.Assistant.Intents.Coverage;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Finds clauses that only explain a request, such as "it keeps buffering" in "restart jellyfin, it keeps
 /// buffering". Such a clause may contain unknown words, but no time, condition, amount, question or second request.</summary>

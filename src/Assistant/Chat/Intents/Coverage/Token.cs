@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents.Parsing;
 
-namespace Jarvis.Server.Assistant.Intents.Coverage;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>One word of a message, or one name that may span several words.</summary>
 /// <param name="Text">The normalized text.</param>

@@ -1,6 +1,4 @@
-using Jarvis.Server.Assistant.Intents.Parsing;
-
-namespace Jarvis.Server.Assistant.Intents.Coverage;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Checks an interpretation against every word of its message. A word is accounted for if the lexicon lists it
 /// under a facet of the interpretation, if it is a name that the calls use, or if it only explains the request.</summary>

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Assistant.Intents.Coverage;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A match of a pattern: the token range it spans, and the tokens in it that it accounts for.</summary>
 internal sealed record WordMatch(int Start, int End, IReadOnlyList<int> Marked);

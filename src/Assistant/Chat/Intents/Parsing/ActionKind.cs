@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// An action that a user can request. The lowercase member names are used in replies and in the section names of

@@ -1,7 +1,6 @@
-using Jarvis.Server.Assistant.Intents.Calls.Actions;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Parses all actions in a message: "stop plex and start jellyfin" is two actions, "stop plex and start it again" is

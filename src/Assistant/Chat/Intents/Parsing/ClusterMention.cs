@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The words of a message that are a cluster's key or its name, such as "office site".</summary>
 internal sealed record ClusterMention(int At, int Length)

@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Indexes the resources of a cluster that a message names, by normalized name (letters and digits only).</summary>
 /// <param name="view">The latest snapshot of the cluster.</param>

@@ -1,8 +1,6 @@
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Finds the clusters that a message names, and keeps a change within them.</summary>
 internal sealed class ClusterScope

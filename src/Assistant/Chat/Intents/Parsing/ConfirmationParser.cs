@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Distinguishes a plain "yes" from a message that only starts like one: "yes, start plex" and "sure, tomorrow" do not

@@ -1,6 +1,4 @@
-using Jarvis.Server.Assistant.Intents.Coverage;
-
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Recognizes a message that takes its meaning from the previous answer, whatever that answer was about.</summary>
 internal static class FollowUpDetector

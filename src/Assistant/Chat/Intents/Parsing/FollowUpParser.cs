@@ -1,6 +1,4 @@
-using Jarvis.Server.Assistant.Intents.Coverage;
-
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A short reply written out as a whole request. Only an explicit one may run an action without an offer.</summary>
 internal sealed record FollowUp(string Text, bool IsExplicit);

@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The ID of a camera or smart home entity, which tools use, and its display name, which users use.</summary>
 internal sealed record HomeEntityName(string Id, string Name)

@@ -1,8 +1,7 @@
 using System.Collections.Frozen;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// A cluster resource, tag or pool that a message names. One name can match both a guest and a storage. <c>Exact</c> is

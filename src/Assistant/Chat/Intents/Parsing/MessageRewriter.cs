@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Writes out a shorthand as the request that it stands for, so that it is parsed and checked like any other.</summary>
 internal static class MessageRewriter

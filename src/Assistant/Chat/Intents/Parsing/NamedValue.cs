@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Words of a message that name something other than a cluster resource, such as an app or a camera.</summary>
 /// <param name="At">The index of the first word.</param>

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Tells a guest from a form of address, because the installer's container is named jarvis: "snapshot web and jarvis",

@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
-using Jarvis.Server.Assistant.Intents.Coverage;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Phrase lists and rules that identify questions, courtesy phrases, hedges and conditions.</summary>
 internal static class PhrasePatterns

@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Translates the <c>qm</c> and <c>pct</c> commands of Proxmox VE into requests.</summary>
 internal static partial class ProxmoxCommand

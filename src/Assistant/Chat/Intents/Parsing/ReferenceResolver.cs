@@ -1,8 +1,7 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Resolves the subjects of a message from exact names, pronouns and misspelled names.</summary>
 internal static partial class ReferenceResolver

@@ -1,10 +1,7 @@
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Automation.Jobs;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Automation.Jobs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>A message that takes back the previous request: "no wait", "cancel that", "yes but tomorrow".</summary>
 internal sealed record Retraction

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Resolves "the first one" and "the older snapshot" from the rows of the previous answer.</summary>
 internal static partial class RowReference

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Whether a message asks for an action. An unsure message could be a question or a request, so its action is only

@@ -1,6 +1,4 @@
-using Jarvis.Server.Assistant.Intents.Coverage;
-
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Finds a number that a message uses as a guest's ID although no guest has it, as in "update 99999".</summary>
 internal static class UnknownGuestId

@@ -1,9 +1,8 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Clusters.Queries;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The word lists of the intent parser, and lookups in them.</summary>
 internal static partial class Vocabulary

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The named word and phrase lists in <c>word-lists.txt</c>.</summary>
 internal static class WordLists

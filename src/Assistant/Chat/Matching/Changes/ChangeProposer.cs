@@ -1,11 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 
-namespace Jarvis.Server.Assistant.Matching.Changes;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Proposes the change in a message that the parser did not account for completely. The proposal names the words that

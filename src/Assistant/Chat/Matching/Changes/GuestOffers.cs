@@ -1,10 +1,4 @@
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Calls;
-using Jarvis.Server.Assistant.Intents.Calls.Actions;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-
-namespace Jarvis.Server.Assistant.Matching.Changes;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Answers the requests about one guest that no tool takes as they are worded: a disk's new size, quoted notes, and

@@ -1,12 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Calls.Actions;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
 
-namespace Jarvis.Server.Assistant.Matching.Changes;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Applies a reply such as "make it 6 GB" or "skip the reboot" to a change that has not run yet.</summary>
 internal sealed class PlanEditor(CandidateRanker ranker)

@@ -1,9 +1,6 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
 
-namespace Jarvis.Server.Assistant.Matching.Changes;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The words of a message that may be its request.</summary>
 /// <param name="Message">Those words as a message of their own.</param>

@@ -1,16 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Assistant.Matching.Changes;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Answers requests for the Proxmox settings that only the general tool changes, whose calls a model composes.</summary>
 internal static class SettingRequests

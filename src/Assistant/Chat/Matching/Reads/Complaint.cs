@@ -1,12 +1,8 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Matching.Reads;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// A message that reports a fault or asks for its cause. It can have any words, which no examples cover, so its form

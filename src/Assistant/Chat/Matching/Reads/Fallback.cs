@@ -1,10 +1,7 @@
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Search;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Assistant.Matching.Reads;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Answers a message that no read fits: with the status of its subject, or with links.</summary>
 internal sealed class Fallback(CandidateRanker ranker, MatchAnswerFactory answers, List<Candidate> ranked)

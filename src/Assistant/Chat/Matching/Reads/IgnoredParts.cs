@@ -1,8 +1,4 @@
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-
-namespace Jarvis.Server.Assistant.Matching.Reads;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Finds the negations, names, times and thresholds of a message that have no effect on a read.</summary>
 internal static class IgnoredParts

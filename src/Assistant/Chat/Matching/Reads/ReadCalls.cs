@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Matching.Reads;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Lists the calls of a read: one for each name in the message, or for each node or storage if it names none.</summary>
 internal sealed class ReadCalls(Candidate read)

@@ -1,12 +1,7 @@
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Search;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Assistant.Matching.Reads;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Chooses the read for one message by the examples of the tools. It has no knowledge of single reads.</summary>
 internal sealed class ReadChooser(

@@ -1,9 +1,4 @@
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-
-namespace Jarvis.Server.Assistant.Matching.Reads;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Continues the previous read: "and hermes?", "what about last week", "why?", or the value that it asked for.</summary>
 internal sealed class ReadFollowUp(

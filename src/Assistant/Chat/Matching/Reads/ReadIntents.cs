@@ -1,12 +1,8 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Calls;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Matching.Reads;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Turns a chosen read into its calls, and into the sentence that says what was looked up.</summary>
 internal static class ReadIntents

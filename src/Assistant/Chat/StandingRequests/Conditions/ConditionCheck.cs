@@ -1,8 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Assistant.StandingRequests.Conditions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>The result of one check. Without data, a condition is neither met nor known to be unmet.</summary>
 internal sealed record ConditionResult(bool HasData, string? Report)

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.StandingRequests.Conditions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>What the checks of one condition have seen. It is stored, so its properties must not be renamed.</summary>
 internal sealed class Observations

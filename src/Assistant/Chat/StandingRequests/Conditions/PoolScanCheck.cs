@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Checks;
 
-namespace Jarvis.Server.Assistant.StandingRequests.Conditions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Waits until the resilvers or scrubs of ZFS pools have ended: those that are running, or else the next ones.</summary>
 internal sealed class PoolScanCheck(

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Assistant.StandingRequests.Conditions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>What a standing request waits for. The names are stored, and are values of a tool's argument.</summary>
 public enum StandingCondition

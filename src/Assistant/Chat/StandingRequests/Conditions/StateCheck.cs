@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.StandingRequests.Conditions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Waits until a guest, node or storage is up, or down.</summary>
 internal sealed class StateCheck(StandingRequestEntity request, IReadOnlyList<LiveCluster> clusters, DateTimeOffset now)

@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Assistant.StandingRequests.Conditions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Waits until the matching Proxmox tasks have ended: those that are running, or else the next ones.</summary>
 internal sealed class TaskCheck(StandingRequestEntity request, IReadOnlyList<LiveCluster> clusters, DateTimeOffset now)

@@ -1,15 +1,10 @@
 using System.Data.Common;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Alerts;
-using Jarvis.Server.Apps.Commands;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Apps.Storage;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>An app that has a problem. Its name, error and log are untrusted text.</summary>
 internal sealed record AppFacts

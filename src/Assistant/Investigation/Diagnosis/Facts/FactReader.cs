@@ -1,11 +1,10 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Runs the reads of one diagnosis, each with a timeout, and records which sources could be read.</summary>
 internal sealed class FactReader(LiveCluster cluster, ClusterReaders readers, TimeProvider time)

@@ -1,13 +1,9 @@
 using System.Collections.Frozen;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Investigation.Diagnosis.Reboots;
-using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 using NetworkInterface = Jarvis.Proxmox.Wire.NetworkInterface;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>What is known about a cluster at the time of a fault. Usage is in percent, and null means unknown.</summary>
 internal sealed record FaultFacts

@@ -1,10 +1,6 @@
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Reads the state of nodes, guests and storages for one diagnosis. A source that fails does not stop the others.</summary>
 internal sealed class FaultFactsQuery(

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>
 /// Converts the guests of a snapshot to facts only once, because an outage causes many diagnoses at the same time. An

@@ -1,13 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
-using static Jarvis.Server.Investigation.Diagnosis.Facts.FaultFactsQuery;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
+using static Jarvis.Assistant.Investigation.FaultFactsQuery;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Reads the load, addresses, file systems and firewall of a running guest. It runs no command in the guest.</summary>
 internal sealed class GuestInsideQuery(

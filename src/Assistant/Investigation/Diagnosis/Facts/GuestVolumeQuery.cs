@@ -1,8 +1,7 @@
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Tests the host paths of a guest, and looks for its local volumes on the other nodes.</summary>
 internal sealed class GuestVolumeQuery(FactReader reader, NodeStorageProbe probe)

@@ -1,9 +1,9 @@
 using System.Data.Common;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Ups;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Power;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>An alert about the heat, fans or UPS of the fault's node. <c>Until</c> is null while it is active.</summary>
 internal sealed record HardwareAlertFacts(

@@ -1,9 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Hosts.Journal;
 using NodeTime = Jarvis.Proxmox.Wire.NodeTime;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The part of a node's journal to read.</summary>
 /// <param name="Node">The node.</param>

@@ -1,11 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
-using static Jarvis.Server.Investigation.Diagnosis.Facts.FaultFactsQuery;
+using static Jarvis.Assistant.Investigation.FaultFactsQuery;
 using RrdPoint = Jarvis.Proxmox.Wire.RrdPoint;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Reads the journal of a node and, for the fault's own node, its load, clock and storage hardware.</summary>
 internal sealed class NodeFactsQuery(

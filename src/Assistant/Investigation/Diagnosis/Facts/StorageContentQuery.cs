@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Finds what takes the most space on a storage.</summary>
 internal sealed class StorageContentQuery(FactReader reader)

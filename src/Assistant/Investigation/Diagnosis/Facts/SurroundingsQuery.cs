@@ -1,14 +1,10 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Reads what the measurements compare a guest or node with: its past week, its node's setup and its neighbors.</summary>
 internal sealed class SurroundingsQuery(FactReader reader, GuestAddressCache addresses, NodeStorageProbe probe)

@@ -1,11 +1,10 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using ReplicationJob = Jarvis.Proxmox.Wire.ReplicationJob;
+using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Reads the tasks and failing replication jobs for one diagnosis, with the logs that the symptom needs.</summary>
 /// <param name="reader">Runs the reads.</param>

@@ -1,7 +1,6 @@
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Measurements;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The physical ports that a guest uses or, without a guest, that a node uses.</summary>
 internal sealed class BridgePorts

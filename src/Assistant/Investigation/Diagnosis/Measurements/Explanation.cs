@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Investigation.Diagnosis.Rules;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Measurements;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>A row of <c>explanations.tsv</c>: a cause, and the measurements that support or contradict it.</summary>
 /// <param name="Cause">One of <see cref="Causes"/>.</param>

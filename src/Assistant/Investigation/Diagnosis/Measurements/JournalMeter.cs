@@ -1,12 +1,7 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Investigation.Diagnosis.Rules;
-using static Jarvis.Server.Investigation.Diagnosis.Measurements.Measurement;
+using Jarvis.Connections.Clusters;
+using static Jarvis.Assistant.Investigation.Measurement;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Measurements;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>
 /// Measures the conditions that only a node's journal shows. A line counts until a later line or a reboot ends its

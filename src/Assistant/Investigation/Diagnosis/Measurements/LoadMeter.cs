@@ -1,12 +1,10 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Investigation.Diagnosis.Rules;
-using Jarvis.Server.Platform.Formatting;
-using static Jarvis.Server.Investigation.Diagnosis.Facts.FaultFactsQuery;
-using static Jarvis.Server.Investigation.Diagnosis.Measurements.Measurement;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using static Jarvis.Assistant.Investigation.FaultFactsQuery;
+using static Jarvis.Assistant.Investigation.Measurement;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Measurements;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Measures CPU, memory, space, I/O, traffic and time, and compares them with the past and with the neighbors.</summary>
 internal static class LoadMeter

@@ -1,9 +1,9 @@
 using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Measurements;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>A row of <c>measurements.tsv</c>: something that every diagnosis measures, and its thresholds.</summary>
 /// <param name="Id">The name by which <c>explanations.tsv</c> refers to it.</param>

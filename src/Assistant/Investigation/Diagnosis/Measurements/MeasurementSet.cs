@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Investigation.Diagnosis.Measurements;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The measurements of a fault. They are the same for every symptom, and are taken before any rule runs.</summary>
 internal sealed class MeasurementSet(IReadOnlyList<Measurement> all)

@@ -3,11 +3,10 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Measurements;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>A guest's network device, or a node's interface that has an address. Only IPv4 is compared.</summary>
 /// <param name="Owner">The name of the guest or node.</param>

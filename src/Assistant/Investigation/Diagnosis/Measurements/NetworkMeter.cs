@@ -1,9 +1,8 @@
 using System.Net;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using static Jarvis.Server.Investigation.Diagnosis.Measurements.Measurement;
+using Jarvis.Connections.Clusters;
+using static Jarvis.Assistant.Investigation.Measurement;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Measurements;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Follows the path from a guest or node to its gateway and DNS servers, and compares it with its neighbors'.</summary>
 internal sealed class NetworkMeter(FaultCase fault, NodeFacts node)

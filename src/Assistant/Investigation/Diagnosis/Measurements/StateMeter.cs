@@ -1,12 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Platform.Formatting;
-using static Jarvis.Server.Investigation.Diagnosis.Measurements.Measurement;
+using static Jarvis.Assistant.Investigation.Measurement;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Measurements;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Measures the states and settings of a guest, its node and its storages, apart from their network.</summary>
 internal static class StateMeter

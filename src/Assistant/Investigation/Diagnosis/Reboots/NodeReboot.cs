@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.Queries.Journal;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Reboots;
+namespace Jarvis.Assistant.Investigation;
 
 internal enum RebootKind
 {

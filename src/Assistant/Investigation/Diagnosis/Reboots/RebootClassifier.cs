@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Journal;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Reboots;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Decides how a node's previous boot ended. Diagnoses, events and the change timeline all use this result.</summary>
 internal static class RebootClassifier

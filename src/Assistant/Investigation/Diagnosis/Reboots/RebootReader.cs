@@ -1,9 +1,7 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Journal;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Reboots;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Reads only as much as <see cref="RebootClassifier"/> needs for one boot.</summary>
 internal sealed class RebootReader(

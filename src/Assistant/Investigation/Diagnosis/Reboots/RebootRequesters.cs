@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Journal;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Reboots;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Names who or what requested a shutdown. Proxmox itself does not log the user of its Reboot button.</summary>
 internal static class RebootRequesters

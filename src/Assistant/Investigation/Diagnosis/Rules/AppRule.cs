@@ -1,11 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
-using Jarvis.Server.Apps.Commands;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Problems;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Explains the problem of an app from its exit status, its start error and its log.</summary>
 internal static class AppRule

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Finds a node that sends no statistics, and a cluster without quorum.</summary>
 internal static class ClusterStateRules

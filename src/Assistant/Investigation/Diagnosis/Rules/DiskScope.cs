@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.Queries.Journal;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>The physical disks that a fault's guest or storage cannot depend on. Where the layout is unknown, there are none.</summary>
 internal sealed class DiskScope(IReadOnlyCollection<string> relatedNames, IReadOnlyCollection<string> unrelatedNames)

@@ -1,11 +1,7 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Problems;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Finds a physical disk that reports errors, has dropped out or fails SMART.</summary>
 internal static class FailingDiskRule

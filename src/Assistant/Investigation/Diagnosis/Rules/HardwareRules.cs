@@ -1,9 +1,7 @@
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Investigation.Diagnosis.Reboots;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Ups;
+using Jarvis.Maintenance.Power;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Explains a fault with what the node's sensors or its UPS reported at the time.</summary>
 internal static class HardwareRules

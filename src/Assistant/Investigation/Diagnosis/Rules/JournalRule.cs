@@ -1,8 +1,6 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Selects the journal lines that can explain the symptom, and looks them up in the catalog.</summary>
 internal static class JournalRule

@@ -1,8 +1,6 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Finds out-of-memory kills and crashes of a guest's process.</summary>
 internal static class ProcessRules

@@ -1,8 +1,6 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Investigation.Diagnosis.Reboots;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Explains the outage of a node, or the stop of a guest, with the node's reboot.</summary>
 internal static class RebootRule

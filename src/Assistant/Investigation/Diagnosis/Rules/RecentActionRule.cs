@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Finds an action of Jarvis inside a guest, shortly before one of the guest's services failed.</summary>
 internal static class RecentActionRule

@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Investigation.Changes;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>
 /// Finds a change that led to the fault. Being recent is not enough: the change must affect what failed.

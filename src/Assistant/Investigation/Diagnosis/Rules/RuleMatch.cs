@@ -1,7 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Queries.Journal;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>A cause that a rule has found.</summary>
 internal sealed record RuleMatch(

@@ -1,9 +1,7 @@
 using System.Collections.Frozen;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Explains a storage that is not active, from the errors that its node logs about it.</summary>
 internal static class StorageErrorRule

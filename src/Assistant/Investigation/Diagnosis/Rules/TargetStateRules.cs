@@ -1,6 +1,6 @@
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Finds an open problem or a recommendation of the target that explains the symptom.</summary>
 internal static class TargetStateRules

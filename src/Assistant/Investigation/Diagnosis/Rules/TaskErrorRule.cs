@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Reports what the catalog says about a failed task. Without a match, it quotes the log and guesses no step.</summary>
 internal static partial class TaskErrorRule

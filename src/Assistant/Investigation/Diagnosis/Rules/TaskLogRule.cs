@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+namespace Jarvis.Assistant.Investigation;
 
 /// <summary>Finds a known error in the log of a task that ended well, such as a backup whose freeze timed out.</summary>
 internal static class TaskLogRule

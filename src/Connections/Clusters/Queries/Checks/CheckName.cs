@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.Queries.Checks;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The checks that code must recognize.</summary>
 internal enum CheckKind

@@ -1,8 +1,4 @@
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Queries.Checks;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Sets the priority that the reads of the calling async method have in a cluster's <see cref="CallBudget"/>.</summary>
 internal sealed class CheckPacing(ClusterClients clients)

@@ -1,11 +1,9 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.Queries.Checks;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Something that monitoring tried to check and could not.</summary>
 /// <param name="Cluster">The cluster's key.</param>

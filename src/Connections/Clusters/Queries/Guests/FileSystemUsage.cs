@@ -1,7 +1,4 @@
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-
-namespace Jarvis.Server.Clusters.Queries.Guests;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The file systems of a VM, or the mount points of a container. Proxmox itself reports only a container's root file

@@ -1,11 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Queries.Guests;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Caches the IP addresses of running guests. Proxmox reports them for one guest per call, so they are read only on

@@ -3,7 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.Queries.Guests;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>An address of an interface inside a guest.</summary>
 internal sealed record GuestAddressRow(IPAddress Address, int? Prefix, string Interface);

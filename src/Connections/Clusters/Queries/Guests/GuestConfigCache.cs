@@ -2,12 +2,8 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using ProxmoxConfig = Jarvis.Proxmox.GuestConfig;
 
-namespace Jarvis.Server.Clusters.Queries.Guests;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The last configuration that any feature has read for each guest of a cluster. A write by Jarvis, a task, a start or a
@@ -36,10 +32,10 @@ internal sealed class GuestConfigCache(LiveCluster cluster) : IGuestConfigObserv
         guestCount > MaxFreshGuests ? MaxOverviewAge : TimeSpan.Zero;
 
     /// <summary>Returns null if the configuration is unread, outdated or too old.</summary>
-    public ProxmoxConfig? Find(int vmid, TimeSpan maxAge) => FindCurrent(vmid, maxAge)?.Unpack();
+    public GuestConfig? Find(int vmid, TimeSpan maxAge) => FindCurrent(vmid, maxAge)?.Unpack();
 
     /// <summary>Returns the guest's last configuration even if it is outdated, but never that of an earlier guest.</summary>
-    public ProxmoxConfig? FindLast(int vmid) => _slots.GetValueOrDefault(vmid)?.Entry?.Unpack();
+    public GuestConfig? FindLast(int vmid) => _slots.GetValueOrDefault(vmid)?.Entry?.Unpack();
 
     /// <summary>Returns the purpose in the notes of <see cref="FindLast"/>, which is untrusted text.</summary>
     public string? FindPurpose(int vmid) => _slots.GetValueOrDefault(vmid)?.Entry?.Purpose?.Value;
@@ -58,7 +54,7 @@ internal sealed class GuestConfigCache(LiveCluster cluster) : IGuestConfigObserv
 
     /// <summary>Returns the cached configuration, or else reads it.</summary>
     /// <exception cref="ProxmoxException">The configuration could not be read.</exception>
-    public async Task<ProxmoxConfig> GetAsync(
+    public async Task<GuestConfig> GetAsync(
         ProxmoxClient client,
         GuestView guest,
         TimeSpan maxAge,
@@ -70,7 +66,7 @@ internal sealed class GuestConfigCache(LiveCluster cluster) : IGuestConfigObserv
             ?? await client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, cancellationToken);
     }
 
-    public Action<ProxmoxConfig> BeginRead(int vmid, TimeProvider clock)
+    public Action<GuestConfig> BeginRead(int vmid, TimeProvider clock)
     {
         if (cluster.Unfiltered.Guest(vmid) is not { Missing: false })
         {
@@ -141,7 +137,7 @@ internal sealed class GuestConfigCache(LiveCluster cluster) : IGuestConfigObserv
     }
 
     /// <summary>A fifth of the size of a dictionary of strings.</summary>
-    private static byte[] Pack(ProxmoxConfig config)
+    private static byte[] Pack(GuestConfig config)
     {
         var texts = config
             .Settings.Where(setting => !OmittedKeys.Contains(setting.Key))
@@ -166,7 +162,7 @@ internal sealed class GuestConfigCache(LiveCluster cluster) : IGuestConfigObserv
     {
         public GuestOptions Options => field ??= GuestOptions.From(Unpack());
 
-        public ProxmoxConfig Unpack()
+        public GuestConfig Unpack()
         {
             var texts = Encoding.UTF8.GetString(Settings).Split(Separator);
             Dictionary<string, string> settings = new(texts.Length / 2);

@@ -1,13 +1,11 @@
 using System.Globalization;
 using System.Security.Claims;
 using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Clusters.Queries.Guests;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>REST endpoints for guests' addresses, file systems, notes and pending changes.</summary>
 internal static class GuestDetailApi

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.Queries.Guests;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The known addresses of running guests. <c>Pending</c> counts the guests that are still to be read.</summary>
 public sealed record GuestAddressList(IReadOnlyList<GuestAddresses> Items, int Pending);

@@ -1,16 +1,11 @@
 using System.Collections.Concurrent;
 using System.Collections.Frozen;
 using System.Runtime.CompilerServices;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Http;
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
-namespace Jarvis.Server.Clusters.Queries.Guests;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Reads the file systems of running VMs through the guest agent, and the mount points of running containers through their
@@ -126,7 +121,7 @@ internal sealed class GuestFileSystems(
     public async Task RefreshAsync(
         LiveCluster cluster,
         GuestView guest,
-        Jarvis.Proxmox.GuestConfig config,
+        GuestConfig config,
         CancellationToken cancellationToken
     )
     {

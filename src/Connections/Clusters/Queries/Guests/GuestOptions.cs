@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.Rules;
+using Jarvis.Proxmox;
 
-namespace Jarvis.Server.Clusters.Queries.Guests;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The settings that tell background work whether anything can be read from inside a guest.</summary>
 /// <param name="HasAgent">Whether a VM has the QEMU guest agent option.</param>
@@ -13,7 +13,7 @@ internal sealed record GuestOptions(bool HasAgent, IReadOnlyList<GuestVolume> Mo
 
     public IReadOnlyList<GuestVolume> Disks { get; init; } = [];
 
-    public static GuestOptions From(Jarvis.Proxmox.GuestConfig config)
+    public static GuestOptions From(GuestConfig config)
     {
         var volumes = GuestVolume.From(config);
         return new(

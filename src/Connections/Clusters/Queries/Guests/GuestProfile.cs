@@ -1,8 +1,7 @@
 using System.Net;
-using Jarvis.Server.Clusters.Rules;
-using ProxmoxConfig = Jarvis.Proxmox.GuestConfig;
+using Jarvis.Proxmox;
 
-namespace Jarvis.Server.Clusters.Queries.Guests;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>What the lab record takes from a guest's configuration. <c>Purpose</c> is untrusted text.</summary>
 internal sealed record GuestProfile(
@@ -13,7 +12,7 @@ internal sealed record GuestProfile(
     IReadOnlyList<string> Storages
 )
 {
-    public static GuestProfile From(ProxmoxConfig config, string? purpose) =>
+    public static GuestProfile From(GuestConfig config, string? purpose) =>
         new(
             purpose,
             config.OnBoot,
@@ -29,6 +28,6 @@ internal sealed record GuestProfile(
             ]
         );
 
-    public static IEnumerable<IPAddress> ListStaticAddresses(ProxmoxConfig? config) =>
+    public static IEnumerable<IPAddress> ListStaticAddresses(GuestConfig? config) =>
         GuestNic.From(config?.Settings).SelectMany(network => network.Addresses);
 }

@@ -1,11 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
-namespace Jarvis.Server.Clusters.Queries.Guests;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Reads addresses and file systems from inside a guest. A failure is returned as a reason.</summary>
 internal sealed class GuestSystemReader(GuestFileSystems monitored, TimeProvider clock)

@@ -1,7 +1,6 @@
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Clusters.Queries.Guests;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Guests of which at least one should always run, according to the HA configuration. <c>Name</c> describes the group

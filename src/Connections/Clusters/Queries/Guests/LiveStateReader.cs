@@ -1,15 +1,11 @@
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Proxmox.Wire;
 using TargetState = Jarvis.Safety.TargetState;
 using WrongStateException = Jarvis.Safety.WrongStateException;
 
-namespace Jarvis.Server.Clusters.Queries.Guests;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Reads the current state of guests and tasks directly from their node, for planning and running actions.
@@ -163,7 +159,7 @@ internal sealed class LiveStateReader(ClusterClients clients, GuestTracker guest
     private async Task PublishAsync(
         LiveCluster cluster,
         ProxmoxClient client,
-        Jarvis.Proxmox.Wire.LiveGuestStatus status,
+        LiveGuestStatus status,
         CancellationToken cancellationToken
     ) =>
         await OptionalPlanRead.TryAsync(

@@ -1,6 +1,6 @@
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.Queries.Hardware;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Describes Ceph's health by the checks that are not muted.</summary>
 internal static class CephHealthChecks

@@ -1,11 +1,8 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
-namespace Jarvis.Server.Clusters.Queries.Hardware;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Ceph's status, and a node that has Ceph installed; <c>Node</c> is null when none is known.</summary>
 internal sealed record LocatedCeph(CephStatus Status, string? Node);

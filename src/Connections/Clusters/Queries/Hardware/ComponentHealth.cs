@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.Queries.Hardware;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// The health of a component, such as a service, ZFS pool, disk or Ceph: its name, its state, and whether it has a

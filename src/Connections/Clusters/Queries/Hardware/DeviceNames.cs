@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.Queries.Hardware;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Resolves the kernel's names of a node's block devices. They are valid only until the node boots again.</summary>
 /// <param name="Disks">The physical disks.</param>

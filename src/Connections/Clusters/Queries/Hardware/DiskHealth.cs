@@ -1,7 +1,7 @@
 using System.Globalization;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.Queries.Hardware;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Evaluates a disk's SMART data.</summary>
 internal static class DiskHealth

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.Queries.Hardware;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Finds the physical disk behind a device's name, and names it so that a user can find it in the case.</summary>
 internal static partial class DiskNames

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.Queries.Hardware;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A step for an administrator. <c>Command</c> is for a root shell on the node. Jarvis never runs it.</summary>
 public sealed record RepairStep(string Text, string? Command = null)

@@ -1,9 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.Queries.Hardware;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The running or last scrub or resilver of a ZFS pool. <c>Text</c> is what ZFS says about it.</summary>
 public sealed partial record PoolScan(bool IsResilver, bool IsRunning, string Text)

@@ -1,9 +1,9 @@
 using System.Collections.Frozen;
 using System.Globalization;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Clusters.Queries.Hardware;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Finds media errors in SMART data. A disk with such errors usually still reports PASSED.</summary>
 internal static class SmartWarnings

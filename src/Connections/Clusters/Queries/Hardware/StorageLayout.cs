@@ -2,7 +2,7 @@ using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.Queries.Hardware;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A ZFS pool or an LVM volume group. <c>Row</c> and <c>Detail</c> are null for a volume group.</summary>
 internal sealed record PoolLayout(string Name, IReadOnlyList<PoolGroup> Groups)

@@ -1,7 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 
-namespace Jarvis.Server.Clusters.Queries.Hardware;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>
 /// Evaluates the health of a ZFS pool. A pool stays ONLINE with checksum errors, a failed cache or spare device, and

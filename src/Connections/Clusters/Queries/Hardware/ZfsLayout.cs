@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Clusters.Queries.Hardware;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Turns the device tree of <c>zpool status</c> into groups of physical disks.</summary>
 internal static partial class ZfsLayout

@@ -1,12 +1,10 @@
 using System.Security.Claims;
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Jarvis.Server.Clusters.Queries.Journal;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The endpoint of a node's Logs tab. Unlike a tool, following the journal adds nothing to the audit log.</summary>
 internal static partial class JournalApi

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.Queries.Journal;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>The least severe lines to return.</summary>
 public enum JournalPriority

@@ -1,9 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Clusters.Queries.Journal;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>A line of a node's journal. The catalog tags it on first use.</summary>
 internal sealed partial class JournalEntry

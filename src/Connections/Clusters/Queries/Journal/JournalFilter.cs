@@ -1,6 +1,4 @@
-using Jarvis.Server.Clusters.KnownErrors;
-
-namespace Jarvis.Server.Clusters.Queries.Journal;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Lines of a journal, oldest first. <c>LacksStart</c> is set if the oldest lines were cut off.</summary>
 internal sealed record FilteredJournal(IReadOnlyList<string> Lines, bool LacksStart);

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Clusters.Queries.Journal;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Limits each user's journal requests, because every one starts a process on the node.</summary>
 internal sealed class JournalRateLimiter(TimeProvider time)

@@ -1,9 +1,8 @@
 using System.Text.RegularExpressions;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Clusters.Queries.Journal;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Classifies untrusted journal lines and prepares them for display.</summary>
 internal static partial class JournalText

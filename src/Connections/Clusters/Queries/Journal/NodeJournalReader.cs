@@ -1,8 +1,6 @@
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.KnownErrors;
 
-namespace Jarvis.Server.Clusters.Queries.Journal;
+namespace Jarvis.Connections.Clusters;
 
 /// <summary>Searches a node's journal over the API, for the Logs tab and for <c>get_journal</c>.</summary>
 internal sealed class NodeJournalReader(ErrorCatalog catalog, TimeProvider time)

@@ -1,9 +1,8 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Jarvis.Server.LanguageModels.Requests;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers.Middleware;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Accumulates the non-text parts of a streamed response: tool calls, finish reason and token counts.

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers.Middleware;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Fails an answer that has neither text nor tool calls, so that the next model is asked.</summary>
 internal sealed class EmptyAnswerClient(IChatClient inner, string provider, ModelCard model) : StreamingClient(inner)

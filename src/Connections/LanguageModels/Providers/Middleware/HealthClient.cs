@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers.Middleware;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Records the success or failure of each request in the provider's health.</summary>
 internal sealed class HealthClient(IChatClient inner, string provider, ProviderHealth health) : StreamingClient(inner)

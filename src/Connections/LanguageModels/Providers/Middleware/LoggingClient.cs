@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers.Middleware;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Logs one line per request with the provider, duration and token counts. Never logs message content.

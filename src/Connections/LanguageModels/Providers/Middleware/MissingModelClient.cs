@@ -1,8 +1,7 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.LanguageModels.Registry;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers.Middleware;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Turns "not found" into an error that names the available models, if the server's list lacks the requested one.</summary>
 internal sealed class MissingModelClient(IChatClient inner, ModelProvider provider, string model)

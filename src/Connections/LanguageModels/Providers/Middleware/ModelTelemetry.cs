@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers.Middleware;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Runs model calls through the OpenTelemetry and logging middleware of Microsoft.Extensions.AI, without message text. That

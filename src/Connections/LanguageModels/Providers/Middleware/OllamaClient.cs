@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers.Middleware;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Adjusts requests to Ollama, and records the context size, which Ollama reports only for a loaded model.</summary>
 internal sealed class OllamaClient(IChatClient inner, OllamaServer server, ModelProvider provider)

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Jarvis.Server.LanguageModels.Providers.Middleware;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// A circuit breaker: skips a provider for a while after a failure, so that not every message has to wait for it.

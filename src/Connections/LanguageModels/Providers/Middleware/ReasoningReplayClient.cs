@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers.Middleware;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Sends reasoning back only to the model that produced it. A signed thinking block also needs everything before it to

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers.Middleware;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Base class for middleware that implements only the streaming path. Non-streaming requests go through it too.

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers.Middleware;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Reclassifies a leading <c>think</c> element as reasoning. Servers without a reasoning parser leave it in the text.</summary>
 internal sealed class ThinkTagClient(IChatClient inner) : StreamingClient(inner)

@@ -1,9 +1,8 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers.Middleware;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Enforces the first-token and between-token timeouts. The connect timeout is in <see cref="ProviderHttpHandler"/>. Time

@@ -1,9 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.LanguageModels.Providers.Middleware;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.LanguageModels.Providers.Presets;
+namespace Jarvis.Connections.LanguageModels;
 
 internal enum ModelApi
 {

@@ -4,14 +4,13 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Microsoft.Extensions.AI;
 using OpenAI;
 using OpenAI.Chat;
-using static Jarvis.Server.LanguageModels.Providers.ProviderJson;
+using static Jarvis.Connections.LanguageModels.ProviderJson;
 using ChatMessage = Microsoft.Extensions.AI.ChatMessage;
 
-namespace Jarvis.Server.LanguageModels.Providers.Protocols;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Adapts OpenAI's SDK to every server with that API. Adds their parameters to requests, and takes tool calls from the raw updates,

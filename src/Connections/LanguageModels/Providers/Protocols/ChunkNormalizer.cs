@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace Jarvis.Server.LanguageModels.Providers.Protocols;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Rewrites the stream chunks of OpenAI-compatible servers into what OpenAI's SDK can parse. The SDK throws on an empty or unknown

@@ -4,12 +4,10 @@ using Anthropic;
 using Anthropic.Core;
 using Anthropic.Models.Messages;
 using Anthropic.Models.Models;
-using Jarvis.Server.LanguageModels.Providers.Middleware;
-using Jarvis.Server.LanguageModels.Registry;
 using Microsoft.Extensions.AI;
-using static Jarvis.Server.LanguageModels.Providers.ProviderJson;
+using static Jarvis.Connections.LanguageModels.ProviderJson;
 
-namespace Jarvis.Server.LanguageModels.Providers.Protocols;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Adapts Anthropic's SDK. Adds cache marks and thinking parameters to requests, and takes tool calls from the raw events, because

@@ -1,7 +1,7 @@
 using System.Net.ServerSentEvents;
 using System.Text;
 
-namespace Jarvis.Server.LanguageModels.Providers.Protocols;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Throws the errors that arrive as events after HTTP 200, which the SDKs ignore or report without their cause. The data of other

@@ -2,10 +2,9 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Google.GenAI;
 using Google.GenAI.Types;
-using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers.Protocols;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Adapts Google's SDK. A thought signature is stored with its tool call. The SDK gives calls of other models a placeholder.

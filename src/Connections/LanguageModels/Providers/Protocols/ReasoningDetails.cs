@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers.Protocols;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Reassembles OpenRouter's streamed <c>reasoning_details</c>, which it needs back with the results of tool calls.</summary>
 internal sealed class ReasoningDetails

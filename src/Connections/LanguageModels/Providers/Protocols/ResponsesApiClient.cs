@@ -1,12 +1,11 @@
 using System.ClientModel;
 using System.ClientModel.Primitives;
 using System.Runtime.CompilerServices;
-using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Microsoft.Extensions.AI;
 using OpenAI.Responses;
-using static Jarvis.Server.LanguageModels.Providers.ProviderJson;
+using static Jarvis.Connections.LanguageModels.ProviderJson;
 
-namespace Jarvis.Server.LanguageModels.Providers.Protocols;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>Adapts OpenAI's SDK for the Responses API, without which its newest models cannot call tools.</summary>
 internal sealed class ResponsesApiClient(HttpClient http, Uri endpoint, string model)

@@ -2,10 +2,9 @@ using System.Data.Common;
 using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.LanguageModels.Providers.Pseudonymization;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Replaces names and addresses with aliases in requests, and restores them in answers and tool calls. Signed

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.LanguageModels.Providers.Pseudonymization;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>The alias of a name or address.</summary>
 internal sealed class PseudonymEntity

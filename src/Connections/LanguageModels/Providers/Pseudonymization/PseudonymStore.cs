@@ -3,12 +3,11 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.LanguageModels.Providers.Pseudonymization;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Stores the aliases for names and addresses that a provider must not see. Aliases are persistent, so a conversation

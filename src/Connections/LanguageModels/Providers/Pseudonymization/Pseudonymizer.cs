@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.LanguageModels.Providers.Pseudonymization;
+namespace Jarvis.Connections.LanguageModels;
 
 /// <summary>
 /// Replaces names with aliases and back. Names are matched case-insensitively at word boundaries. A JSON escape

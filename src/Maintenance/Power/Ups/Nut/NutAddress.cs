@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Ups.Nut;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>The address of a NUT server (<c>upsd</c>).</summary>
 internal sealed partial record NutAddress(string Host, int Port)

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Ups.Nut;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>
 /// A read-only client for Network UPS Tools. It never logs in, because NUT's primary monitor waits for logged-in

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Jarvis.Server.Ups.Nut;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>The syntax of a line in NUT's network protocol (RFC 9271).</summary>
 internal static class NutLine

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Jarvis.Server.Ups.Nut;
+namespace Jarvis.Maintenance.Power;
 
 /// <summary>Reads lists from a connected NUT server, and limits how much the server can send.</summary>
 internal sealed class NutSession(Stream stream, NutAddress address)

@@ -1,10 +1,8 @@
 using System.Net;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Catalog;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Comparison;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>
 /// What worked in a guest before its update. A rollback destroys data, so whatever can end for another reason is left out.

@@ -1,12 +1,9 @@
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Commands;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Comparison;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>A report of a guest, with the timestamp of its end.</summary>
 internal sealed record GuestSample(GuestInspection Inspection, long Timestamp);

@@ -1,9 +1,8 @@
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Comparison;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Compares successive reports of a guest with its baseline. Stateful: use one instance per verification.</summary>
 internal sealed class GuestComparison(GuestBaseline baseline, bool rebooted)

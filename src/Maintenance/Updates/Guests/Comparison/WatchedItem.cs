@@ -1,10 +1,9 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Comparison;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>A service, container or port that worked before an update, and should work after it.</summary>
 internal abstract class WatchedItem(string kind, string name)

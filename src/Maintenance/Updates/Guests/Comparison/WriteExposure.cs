@@ -1,10 +1,8 @@
 using System.Globalization;
 using System.Net;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Catalog;
-using Jarvis.Server.Apps.Discovery;
+using Jarvis.Maintenance.Apps;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Comparison;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>
 /// Finds the ways in which other computers can write to a guest. Jarvis cannot see a write, so every reachable app counts

@@ -1,9 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Parts;
+namespace Jarvis.Maintenance.Updates;
 
 internal sealed class AptUpdate(GuestUpdateJob job, GuestHandle handle, GuestAptHost host, AptRunner apt)
     : IPackageUpdate

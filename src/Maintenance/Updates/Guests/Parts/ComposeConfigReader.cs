@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Apps;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Parts;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Finds the containers that Compose would create with another configuration than they have. Changes nothing.</summary>
 internal sealed class ComposeConfigReader(GuestShellService shell, TimeProvider time)

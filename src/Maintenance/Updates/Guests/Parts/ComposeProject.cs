@@ -1,9 +1,7 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Catalog;
-using Jarvis.Server.Apps.Discovery;
+using Jarvis.Maintenance.Apps;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Parts;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>
 /// A Compose project, from the labels of its running containers. The labels are untrusted: use the project only if

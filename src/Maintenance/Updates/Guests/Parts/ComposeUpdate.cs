@@ -1,10 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Apps;
 using Jarvis.Safety;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Apps.Images;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Tools;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Parts;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>
 /// Pulls the images of a Compose project, and creates its running services again. The pull comes before the snapshot, so

@@ -1,12 +1,11 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Apps;
 using Jarvis.Safety;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Packages;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Parts;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The exit code of a detached command, and the end of its output.</summary>
 internal sealed record DetachedResult(int ExitCode, string Output)

@@ -1,12 +1,10 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Packages;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Parts;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>A container or VM. A detached command needs systemd.</summary>
 internal sealed class GuestAptHost(GuestShellService shell, GuestHandle handle, TimeProvider time) : AptHost

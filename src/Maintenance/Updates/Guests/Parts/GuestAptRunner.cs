@@ -1,10 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Packages;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Parts;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Reads a guest's operating system and pending updates, and restarts its outdated services.</summary>
 internal sealed class GuestAptRunner(GuestShellService shell, AptRunner apt, TimeProvider time)

@@ -1,4 +1,6 @@
-namespace Jarvis.Server.Automation.GuestUpdates.Parts;
+using Jarvis.Connections.Hosts;
+
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>One thing to update in one guest: its packages, a Compose project or its community script.</summary>
 internal interface IUpdatePart
@@ -12,7 +14,7 @@ internal interface IUpdatePart
 
     /// <summary>Installs the update, and adds it to <see cref="GuestUpdateJob.Changes"/>.</summary>
     /// <returns>The error, or null on success.</returns>
-    /// <exception cref="Hosts.Tools.ShellFailedException">The update did not start.</exception>
+    /// <exception cref="ShellFailedException">The update did not start.</exception>
     /// <exception cref="Safety.OutcomeUnknownException">The update may still be running.</exception>
     Task<string?> ApplyAsync(CancellationToken cancellationToken);
 }

@@ -1,8 +1,8 @@
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Apps;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Parts;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Runs the update command of the community scripts, which downloads the app's current script.</summary>
 internal sealed class ScriptUpdate(

@@ -1,9 +1,8 @@
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Packages;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Apps;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Parts;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Selects what to update in a guest, for the plan and again for the run, and creates the parts of the run.</summary>
 internal sealed class UpdatePartFactory(

@@ -1,8 +1,6 @@
-using Jarvis.Server.Apps.Catalog;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Operations.Packages;
+using Jarvis.Maintenance.Apps;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Parts;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>What a request updates in one guest. <c>Refusals</c> has a sentence for each part that it must leave out.</summary>
 internal sealed record UpdateSelection(
@@ -23,8 +21,8 @@ internal sealed record UpdateSelection(
         inspection.Report switch
         {
             null => inspection.Error,
-            { Docker.Status: SectionStatus.Stopped } report => report.DescribeUnknown(Apps.AppKind.Podman),
-            var report => report.DescribeUnknown(Apps.AppKind.Docker) ?? report.DescribeUnknown(Apps.AppKind.Podman),
+            { Docker.Status: SectionStatus.Stopped } report => report.DescribeUnknown(AppKind.Podman),
+            var report => report.DescribeUnknown(AppKind.Docker) ?? report.DescribeUnknown(AppKind.Podman),
         };
 
     /// <summary>Explains why the packages of a guest cannot be upgraded. Returns null if they can.</summary>

@@ -1,9 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
 using Jarvis.Safety;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Clusters.Actions;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Planning;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>What the plan has found out about a guest. The parts that could not be read in time are null.</summary>
 internal sealed class GuestUpdateCandidate(GuestHandle handle)
@@ -29,7 +28,7 @@ internal sealed class GuestUpdateCandidate(GuestHandle handle)
     /// <summary>Why Jarvis would not restore its backup.</summary>
     public string? RestoreObstacle { get; set; }
 
-    /// <summary>A clause from <see cref="RestorePoints.RollbackRisks"/>.</summary>
+    /// <summary>A clause from <see cref="RollbackRisks"/>.</summary>
     public string? RollbackRisk { get; set; }
 
     /// <summary>The Compose containers that differ from their files.</summary>

@@ -1,11 +1,9 @@
+using Jarvis.Maintenance.Apps;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Automation.GuestUpdates.Comparison;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Planning;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The sentences of a guest update's plan.</summary>
 internal static class GuestUpdatePlanText

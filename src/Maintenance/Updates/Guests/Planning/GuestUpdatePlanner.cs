@@ -1,20 +1,15 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
-using Jarvis.Server.Backups.Actions;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Outbound;
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Planning;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Whether a backup may take the place of a snapshot, and on which storage. Null selects the default storage.</summary>
 internal sealed record BackupFallback(bool IsAllowed, StorageId? Storage);

@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Planning;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The plan of an update, and what it has decided for each selected guest.</summary>
 internal sealed record PreparedGuestUpdates(

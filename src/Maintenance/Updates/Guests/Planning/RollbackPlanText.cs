@@ -1,7 +1,7 @@
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.GuestUpdates.Planning;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>What the plan of a guest update says about the automatic rollback, in an immediate or a scheduled run.</summary>
 internal static class RollbackPlanText

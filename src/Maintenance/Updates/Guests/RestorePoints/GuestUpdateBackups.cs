@@ -1,12 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Operations.Guests;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Actions;
-using Jarvis.Server.Backups.Drills;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Operations.Power;
-using Jarvis.Server.Operations.Snapshots;
 
-namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Creates and restores the backup of a guest that cannot have a snapshot.</summary>
 internal sealed class GuestUpdateBackups(

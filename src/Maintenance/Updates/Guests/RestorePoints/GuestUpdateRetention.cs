@@ -1,6 +1,6 @@
-using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Operations.Guests;
 
-namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Applies <see cref="RestorePointRule"/> at the end of a guest's update.</summary>
 internal sealed class GuestUpdateRetention(ManagedSnapshotService restorePoints, GuestUpdateStore store)

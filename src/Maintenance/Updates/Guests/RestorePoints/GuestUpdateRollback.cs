@@ -1,8 +1,7 @@
 using System.Data.Common;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Clusters.Actions;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Returns a guest to its snapshot or backup, if the approval and the guest's state allow it.</summary>
 internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBackups backups, RollbackRisks risks)

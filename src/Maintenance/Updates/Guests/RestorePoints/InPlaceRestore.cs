@@ -1,12 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Formatting;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
-namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The rules for restoring a backup over its guest. Proxmox deletes the guest's disks before it reads the backup.</summary>
 internal static class InPlaceRestore

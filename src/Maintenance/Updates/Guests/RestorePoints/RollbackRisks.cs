@@ -1,17 +1,12 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Automation.GuestUpdates.Comparison;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Dependencies;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Guests;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
+namespace Jarvis.Maintenance.Updates;
 
 /// <summary>
 /// Decides whether a guest is a safe target for an automatic rollback: nobody else can write to it, and a rollback

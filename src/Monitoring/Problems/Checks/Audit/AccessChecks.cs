@@ -1,7 +1,6 @@
-using Jarvis.Server.Monitoring.Alerts;
-using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
+using static Jarvis.Monitoring.Problems.AuditCheck;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Checks of Proxmox's users, API tokens and firewall.</summary>
 internal sealed class AccessChecks : IAuditCheckSet

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Jarvis.Proxmox;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// A part of a Proxmox response. Proxmox sends numbers and flags in several JSON types, so every accessor converts, and

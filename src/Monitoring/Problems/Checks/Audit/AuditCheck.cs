@@ -1,11 +1,7 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The result of a check for one target. Without evidence, the target passed.</summary>
 /// <param name="Target"><c>cluster</c>, <c>node/NAME</c> or <c>guest/VMID</c>.</param>

@@ -1,9 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remedies;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The recommendations of an audit, and all checks that ran, whether they passed or not.</summary>
 internal sealed record AuditOutcome(

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Data that the health check could not read, so the checks that need it did not run.</summary>
 /// <param name="Source">The data, such as <c>package repositories</c>.</param>

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>A Proxmox endpoint that the audit reads.</summary>
 /// <param name="Template">The API path, with placeholders.</param>

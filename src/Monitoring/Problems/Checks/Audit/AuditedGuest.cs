@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>A guest with its configuration.</summary>
 internal sealed class AuditedGuest(GuestView guest, ApiValue config)

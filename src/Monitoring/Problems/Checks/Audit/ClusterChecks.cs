@@ -1,8 +1,7 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Monitoring.Alerts;
-using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
+using static Jarvis.Monitoring.Problems.AuditCheck;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Checks of quorum, HA, replication and settings that all nodes should share.</summary>
 internal sealed partial class ClusterChecks : IAuditCheckSet

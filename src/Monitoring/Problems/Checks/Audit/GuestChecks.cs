@@ -1,10 +1,8 @@
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Operations.Placement;
-using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using static Jarvis.Monitoring.Problems.AuditCheck;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Checks that apply to all guests, or to containers.</summary>
 internal sealed class GuestChecks : IAuditCheckSet

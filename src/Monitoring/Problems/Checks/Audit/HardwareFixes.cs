@@ -1,10 +1,7 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The tool calls that fix recommendations about a guest's settings. A user reviews the plan of each before it runs.</summary>
 internal static class HardwareFixes

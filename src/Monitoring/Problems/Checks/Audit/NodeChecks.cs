@@ -1,11 +1,9 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
+using Jarvis.Connections.Clusters;
+using static Jarvis.Monitoring.Problems.AuditCheck;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Checks of a node's packages, services, resources and network.</summary>
 internal sealed partial class NodeChecks : IAuditCheckSet

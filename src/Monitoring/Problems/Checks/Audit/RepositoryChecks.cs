@@ -1,9 +1,8 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Monitoring.Alerts;
-using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
+using static Jarvis.Monitoring.Problems.AuditCheck;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Checks of a node's package repositories and subscription.</summary>
 internal sealed class RepositoryChecks : IAuditCheckSet

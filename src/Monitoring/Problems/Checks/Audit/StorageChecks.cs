@@ -1,11 +1,10 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Formatting;
-using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using static Jarvis.Monitoring.Problems.AuditCheck;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Checks of storages, ZFS pools, thin pools and Ceph pools.</summary>
 internal sealed partial class StorageChecks : IAuditCheckSet

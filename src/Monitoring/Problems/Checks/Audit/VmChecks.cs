@@ -1,10 +1,8 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
+using Jarvis.Connections.Clusters;
+using static Jarvis.Monitoring.Problems.AuditCheck;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Checks of a VM's virtual hardware.</summary>
 internal sealed class VmChecks : IAuditCheckSet

@@ -1,10 +1,7 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Monitoring.Patrol;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Adds to the cause of a journal error which disk or guest is behind a kernel name such as sdb or dm-7.</summary>
 internal sealed class DeviceNameResolver(ClusterReaders readers, NodeStorageProbe probe)

@@ -1,11 +1,6 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Problems;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Patrol;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Decides whether another alert or a recommendation already reports a known error.</summary>
 internal sealed class DuplicateFilter(AlertStore alerts)

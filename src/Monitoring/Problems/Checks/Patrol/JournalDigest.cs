@@ -1,9 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Hosts.Journal;
 
-namespace Jarvis.Server.Monitoring.Patrol;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>What the lines that are new since the previous read contain. The lines themselves are not kept.</summary>
 /// <param name="ReadAt">When the journal was requested.</param>

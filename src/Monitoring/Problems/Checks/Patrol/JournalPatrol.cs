@@ -1,12 +1,7 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Monitoring.Patrol;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Reports the known errors that appear in the journals of nodes.</summary>
 [AlertKind(Kind, "has errors in its journal", Cleared = "The journal of {name} has no further errors to report.")]

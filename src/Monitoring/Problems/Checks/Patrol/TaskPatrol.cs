@@ -1,13 +1,8 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Monitoring.Patrol;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Reports tasks that failed with a known error, unless Jarvis started them or another alert reports them.</summary>
 [AlertKind(Kind, "has a failed task", Cleared = "{name} has no recent failed task.")]

@@ -1,9 +1,8 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Patrol;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Journal lines that report an error that is not in the catalog, and differ only in their numbers.</summary>
 internal sealed partial record UnknownError(string Signature, string Line, int Count)

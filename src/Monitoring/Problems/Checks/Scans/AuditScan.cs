@@ -1,8 +1,4 @@
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
-
-namespace Jarvis.Server.Monitoring.HealthChecks.Steps;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Reads the cluster's configuration, and runs every <see cref="AuditCheck"/> on it.</summary>
 internal sealed class AuditScan(HealthDataReader healthData, ExpectedStorageStates expectedStates) : IHealthScanStep

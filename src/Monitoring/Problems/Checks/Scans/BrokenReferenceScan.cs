@@ -1,10 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.References;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.HealthChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Finds settings that refer to something that is gone, such as a pool that was deleted in Proxmox.</summary>
 internal sealed class BrokenReferenceScan(ReferenceService references, LiveClusters clusters) : IHealthScanStep

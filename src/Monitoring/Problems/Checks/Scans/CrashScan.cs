@@ -1,8 +1,7 @@
 using System.Data.Common;
 using System.Globalization;
-using Jarvis.Server.Monitoring.Alerts;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Steps;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Finds guests that crash repeatedly, which automatic restarts can hide.</summary>
 internal sealed class CrashScan(AlertStore alerts) : IHealthScanStep

@@ -1,10 +1,9 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.HealthChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Runs the health check of a cluster that has no recommendations yet, as soon as its alerts are known.</summary>
 internal sealed class FirstHealthScanWorker(

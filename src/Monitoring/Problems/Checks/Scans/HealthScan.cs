@@ -1,12 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remedies;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.HealthChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>One health check of a cluster, to which each <see cref="IHealthScanStep"/> adds its results.</summary>
 internal sealed class HealthScan(LiveCluster cluster, MetricHistory history, TimeProvider time)

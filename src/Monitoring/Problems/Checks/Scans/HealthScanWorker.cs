@@ -1,16 +1,11 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
-using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Monitoring.HealthChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Runs a health check of each cluster every few hours, to find risks that are not yet failures.</summary>
 internal sealed class HealthScanWorker(

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.HealthChecks;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// A part of the health check, which makes one API call at a time. Every implementation is found and created by

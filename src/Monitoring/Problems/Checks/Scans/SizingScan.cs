@@ -1,9 +1,8 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Steps;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Finds guests with far more memory than they use, and guests that have been CPU-bound for two weeks.</summary>
 internal sealed class SizingScan : IHealthScanStep

@@ -1,8 +1,6 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Steps;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Finds old snapshots.</summary>
 internal sealed class SnapshotScan(HealthDataReader healthData) : IHealthScanStep

@@ -1,12 +1,8 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.HealthChecks.Steps;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Finds orphaned disks, and storages that will be full within months.</summary>
 internal sealed class StorageScan(HealthDataReader healthData) : IHealthScanStep

@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 /// <param name="Read">Returns text or a double, or null if the value is unknown.</param>
 /// <param name="Values">The possible values of a text field, or null for a number.</param>

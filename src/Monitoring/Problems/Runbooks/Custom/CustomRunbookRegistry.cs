@@ -1,11 +1,9 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.ServiceChecks;
 
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>A stored runbook. It has errors instead of a runbook if it names a tool that no longer exists.</summary>
 internal sealed record LoadedRunbook(StoredRunbook Stored, CustomRunbook? Runbook, IReadOnlyList<RunbookError> Errors);

@@ -1,8 +1,8 @@
 using System.Data.Common;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 internal sealed record StoredRunbook(string Name, string Yaml, string UpdatedBy, DateTimeOffset UpdatedAt);
 

@@ -1,13 +1,12 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
 using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Callers;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Endpoints to write, preview and draft custom runbooks.</summary>
 internal static class CustomRunbooksApi

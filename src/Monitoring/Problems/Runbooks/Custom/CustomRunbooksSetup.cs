@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Registers the services for user-written runbooks.</summary>
 internal static class CustomRunbooksSetup

@@ -2,9 +2,9 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// The values of the placeholders in a step's arguments. They are identifiers only: names, notes and alert texts can

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Compares one of the <see cref="ConditionFields"/> with a value. An unknown value meets no condition.</summary>
 internal sealed record RunbookCondition(string Field, string? Is, string? IsNot, double? Above, double? Below)

@@ -1,10 +1,8 @@
 using System.Text.Json.Nodes;
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Safety;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remediation;
 
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Finds incidents that users fixed by hand, and drafts runbooks from the audit log. Stores nothing.</summary>
 internal sealed class RunbookDraftService(

@@ -1,10 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.ServiceChecks;
 
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Finds the mistakes in a valid runbook that would otherwise show only during an incident. A value that can never work

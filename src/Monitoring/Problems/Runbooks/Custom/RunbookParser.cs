@@ -1,12 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Inputs;
 
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Either a definition, or at least one error.</summary>
 internal sealed record ParsedRunbook(RunbookDefinition? Definition, IReadOnlyList<RunbookError> Errors)

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.References;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The selectors and arguments of custom runbooks. Only their authors change their text.</summary>
 internal sealed class RunbookReferences(CustomRunbookRegistry registry) : IReferenceSource<RunbookDefinition>

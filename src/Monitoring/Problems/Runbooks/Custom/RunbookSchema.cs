@@ -1,8 +1,7 @@
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Alerts;
 
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Builds the JSON schema of a custom runbook. The server validates runbooks against the same schema.</summary>
 internal static class RunbookSchema

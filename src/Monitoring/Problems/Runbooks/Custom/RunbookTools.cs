@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Decides which tools and arguments a step of a custom runbook can use.</summary>
 internal static class RunbookTools

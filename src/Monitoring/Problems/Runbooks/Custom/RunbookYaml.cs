@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Reads the text of a runbook, which is often pasted from a web page or a chat.</summary>
 internal static partial class RunbookYaml

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>A value that is not allowed. The message continues a sentence that starts with the path.</summary>
 internal sealed record SchemaViolation(string Path, string Message, bool IsWarning = false);

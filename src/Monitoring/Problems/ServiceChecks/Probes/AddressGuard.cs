@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Decides which addresses a check may contact. Private and loopback addresses are allowed, because guests use them.</summary>
 internal static class AddressGuard

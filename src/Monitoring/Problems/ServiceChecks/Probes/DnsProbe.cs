@@ -2,9 +2,9 @@ using System.Net;
 using System.Net.Sockets;
 using DnsClient;
 using DnsClient.Protocol;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Sends one query to the check's DNS server, and to no other.</summary>
 internal static class DnsProbe

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Builds the read-only commands of systemd and Docker checks, and interprets their output.</summary>
 internal static class GuestProbe

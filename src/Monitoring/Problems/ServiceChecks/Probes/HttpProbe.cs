@@ -3,10 +3,9 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Sends a GET request, and one more for each redirect. Each has its own handler, because a pooled connection or a resumed TLS session would hide

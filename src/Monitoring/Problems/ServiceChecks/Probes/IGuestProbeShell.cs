@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Runs the commands of <see cref="GuestProbe"/> inside a guest.</summary>
 internal interface IGuestProbeShell

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Answers the checks of the demo cluster, whose guests have no network.</summary>
 internal interface ISimulatedServices

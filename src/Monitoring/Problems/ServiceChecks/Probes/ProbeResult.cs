@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The result of one run. All users and models can read the message, so it holds no address and no response text.</summary>
 internal sealed record ProbeResult(ServiceCheckStatus Status, string Message)

@@ -1,8 +1,8 @@
 using System.Net.Sockets;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Runs the probe for a check within the check's timeout, and turns its errors into results.</summary>
 internal sealed class ServiceProber(IGuestProbeShell shell, ISimulatedServices simulated, TimeProvider time)

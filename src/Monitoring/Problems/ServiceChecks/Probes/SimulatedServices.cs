@@ -1,6 +1,6 @@
-using Jarvis.Server.Demo;
+using Jarvis.Platform.Demo;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Connects service checks to the demo's simulator.</summary>
 internal sealed class SimulatedServices(DemoSimulator simulator) : ISimulatedServices

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks.Storage;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>A change of a check's status.</summary>
 internal sealed class ServiceCheckChangeEntity

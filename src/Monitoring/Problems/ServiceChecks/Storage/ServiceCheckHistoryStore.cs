@@ -1,8 +1,7 @@
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks.Storage;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
 /// Stores hourly totals and status changes. A row for each result would be 1.4 million rows a day at 1,000 checks a

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks.Storage;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The results of a check in one hour.</summary>
 internal sealed class ServiceCheckHourEntity

@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Monitoring.ServiceChecks.Storage;
+namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Stores the definitions of service checks.</summary>
 internal sealed class ServiceCheckStore(AppDb db)

@@ -1,9 +1,8 @@
 using System.Text.RegularExpressions;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.Provisioning.OperatingSystems;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Finds the VirtIO drivers for Windows among a node's ISO images.</summary>
 internal static partial class DriverCdFinder

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Operations.Provisioning.OperatingSystems;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The operating systems of new VMs, and the ISO names that suggest them.</summary>
 internal static partial class OperatingSystemCatalog

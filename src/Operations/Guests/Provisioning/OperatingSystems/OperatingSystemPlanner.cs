@@ -1,7 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Operations.Provisioning.OperatingSystems;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The parts of a new VM's plan that depend on its operating system.</summary>
 internal static class OperatingSystemPlanner

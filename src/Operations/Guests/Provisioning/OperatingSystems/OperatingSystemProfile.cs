@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Operations.Provisioning.OperatingSystems;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Proxmox's <c>ostype</c> values, and <see cref="Auto"/> for the type that the image's name suggests.</summary>
 public enum OsType

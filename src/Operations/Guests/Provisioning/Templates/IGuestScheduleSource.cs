@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Operations.Provisioning.Templates;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>Finds the schedules that act on one guest.</summary>
 internal interface IGuestScheduleSource

@@ -1,11 +1,10 @@
 using System.ComponentModel;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Planning;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Provisioning.Templates;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The tool that converts a VM or container to a template.</summary>
 internal sealed class TemplateConversionTools(

@@ -1,14 +1,11 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Operations.Provisioning.Uploads;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>The tool that uploads an ISO image from a user's browser to a storage.</summary>
 internal sealed class IsoUploadTools(TargetResolver resolver, IsoUploader uploader)

@@ -1,12 +1,11 @@
 using System.Collections.Concurrent;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Operations.Provisioning.Uploads;
+namespace Jarvis.Operations.Guests;
 
 /// <summary>An ISO image and its destination. The size is in bytes.</summary>
 internal sealed record IsoUpload(

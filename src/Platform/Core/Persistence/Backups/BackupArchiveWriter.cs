@@ -1,7 +1,7 @@
 using System.Formats.Tar;
 using System.IO.Compression;
 
-namespace Jarvis.Server.Platform.Persistence.Backups;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Writes an archive: the manifest, then the files that it lists.</summary>
 /// <param name="open">Opens a file by its path in the manifest.</param>

@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 using System.IO.Pipelines;
 using System.Security.Cryptography;
 
-namespace Jarvis.Server.Platform.Persistence.Backups;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Encrypts or decrypts a backup with a passphrase. The header is the magic text, the PBKDF2-SHA256 iteration count and

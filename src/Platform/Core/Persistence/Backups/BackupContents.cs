@@ -1,6 +1,4 @@
-using Jarvis.Server.Platform.Secrets;
-
-namespace Jarvis.Server.Platform.Persistence.Backups;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Decides which files of a backup can be read without the recovery key. Only files that are known to give no access

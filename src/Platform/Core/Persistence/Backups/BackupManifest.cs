@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Jarvis.Server.Platform.Persistence.Backups;
+namespace Jarvis.Platform.Core;
 
 /// <summary>The first entry of a backup archive: its contents and the version that created it.</summary>
 /// <param name="Format">The archive format version. Other versions are rejected.</param>

@@ -1,11 +1,9 @@
 using System.IO.Enumeration;
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Secrets;
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Platform.Persistence.Backups;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Backs up the data folder to a single archive. The server may be running.</summary>
 public sealed partial class DataFolderBackup(DataFolder folder, TimeProvider time)

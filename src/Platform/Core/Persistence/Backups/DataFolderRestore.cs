@@ -2,10 +2,9 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using System.IO.Pipelines;
 using System.Security.Cryptography;
-using Jarvis.Server.Platform.Formatting;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Platform.Persistence.Backups;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Replaces the data folder with the contents of a backup, atomically.</summary>
 /// <param name="folder">The data folder to restore.</param>

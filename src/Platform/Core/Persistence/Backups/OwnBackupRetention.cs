@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Persistence.Backups;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Finds the backups that <see cref="DataFolderBackup"/> named with a timestamp.</summary>
 internal static partial class OwnBackupRetention

@@ -1,6 +1,4 @@
-using Jarvis.Server.Platform.Workers;
-
-namespace Jarvis.Server.Platform.Persistence.Backups;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Once after each start, encrypts the plain archives in the backup folders.</summary>
 internal sealed partial class PlainBackupWorker(

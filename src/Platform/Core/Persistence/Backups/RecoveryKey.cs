@@ -1,9 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Secrets;
 
-namespace Jarvis.Server.Platform.Persistence.Backups;
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// The random key that encrypts the secrets in a backup. It is stored in the data folder, so that backups need no

@@ -1,9 +1,6 @@
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Platform.Persistence.Backups;
+namespace Jarvis.Platform.Core;
 
 /// <summary>Backs up the data folder before the first migration of an upgrade. Not thread-safe: <see cref="StorageGuard"/>
 /// serializes the calls.</summary>

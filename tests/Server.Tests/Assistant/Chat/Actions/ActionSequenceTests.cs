@@ -1,11 +1,10 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.LanguageModels;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Assistant.Actions;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class ActionSequenceTests
 {

@@ -2,12 +2,10 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Assistant.Actions;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Actions that outlast their answer, on the simulated cluster.</summary>
 public sealed class BackgroundActionTests

@@ -1,11 +1,9 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Assistant.Actions;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Several changes of one response become one job, which the chat reports step by step.</summary>
 public sealed class ChatJobTests

@@ -1,18 +1,13 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using Jarvis.Assistant.Chat;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Assistant.Actions;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>A model's request goes on after each decision, until it is done or the server says where it stopped.</summary>
 [WithWorkers(WorkerGroups.Notifications | WorkerGroups.Assistant)]

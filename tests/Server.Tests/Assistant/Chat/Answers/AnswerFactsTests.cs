@@ -1,8 +1,7 @@
-using Jarvis.Server.Capacity;
-using Jarvis.Server.Tests.Assistant.Intents;
-using Jarvis.Server.Ups;
+using Jarvis.Maintenance.Capacity;
+using Jarvis.Maintenance.Power;
 
-namespace Jarvis.Server.Tests.Assistant.Answers;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>The facts for which owners ask are in the answers, once and in words.</summary>
 public sealed class AnswerFactsTests

@@ -1,9 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Temperatures;
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Tests.Assistant.Answers;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>The answers of single reads, where a wrong declaration would mislead.</summary>
 public sealed class HeadlineTests

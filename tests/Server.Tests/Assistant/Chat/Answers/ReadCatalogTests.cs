@@ -1,13 +1,12 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Tests.Assistant.Intents;
 
-namespace Jarvis.Server.Tests.Assistant.Answers;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Checks the declaration of every read against its result type, and the answer to a result with every field.</summary>
 public sealed partial class ReadCatalogTests

@@ -1,12 +1,10 @@
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Messaging;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Tests.Assistant.Intents;
-using Jarvis.Server.Voice.Synthesis;
+using Jarvis.Server.Voice;
 
-namespace Jarvis.Server.Tests.Assistant.Answers;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class ReadPresenterTests
 {

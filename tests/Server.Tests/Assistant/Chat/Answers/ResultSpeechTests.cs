@@ -1,9 +1,7 @@
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Tests.Assistant.Intents;
-using Jarvis.Server.Voice.Synthesis;
+using Jarvis.Assistant.Chat;
+using Jarvis.Server.Voice;
 
-namespace Jarvis.Server.Tests.Assistant.Answers;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class ResultSpeechTests
 {

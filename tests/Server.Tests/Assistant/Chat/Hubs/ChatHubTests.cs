@@ -1,15 +1,11 @@
 using System.Text.RegularExpressions;
 using System.Threading.Channels;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Hubs;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Assistant.Chat;
 using Microsoft.AspNetCore.Http.Connections;
 using Microsoft.AspNetCore.SignalR.Client;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Assistant.Hubs;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed partial class ChatHubTests
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Assistant.Answers;
+using Jarvis.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class ActionPhraseTests
 {

@@ -1,6 +1,4 @@
-using Jarvis.Server.Tests.Assistant.Chat;
-
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class ActivityChatTests
 {

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 using Jarvis.Server.Tests.Consistency;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class BulkClusterChatTests
 {

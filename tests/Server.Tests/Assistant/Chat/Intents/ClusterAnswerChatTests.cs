@@ -1,6 +1,6 @@
 using Jarvis.Server.Tests.Consistency;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 [WithWorkers(WorkerGroups.Automation)]
 public sealed class ClusterAnswerChatTests

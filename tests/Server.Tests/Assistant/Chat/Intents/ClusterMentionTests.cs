@@ -1,9 +1,7 @@
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Tests.Assistant.Matching;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class ClusterMentionTests
 {

@@ -1,8 +1,7 @@
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class GuestUpdateOfferTests
 {

@@ -1,12 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Tests.Assistant.Matching;
+using Jarvis.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class IntentParserTests(ITestOutputHelper output)
 {

@@ -1,7 +1,7 @@
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>A snapshot of a small cluster and smart home, for parser tests that need no server.</summary>
 internal static class Lab

@@ -1,9 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>An offered action runs only after a plain confirmation.</summary>
 public sealed class OfferChatTests

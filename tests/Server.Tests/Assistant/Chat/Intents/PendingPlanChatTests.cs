@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Requests that need a lookup, and replies to a plan that awaits approval.</summary>
 [WithWorkers(WorkerGroups.Notifications | WorkerGroups.Automation)]

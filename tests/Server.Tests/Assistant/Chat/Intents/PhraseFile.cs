@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Reads the embedded tab-separated phrase files.</summary>
 internal static class PhraseFile

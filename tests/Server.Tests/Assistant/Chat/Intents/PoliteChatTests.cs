@@ -1,8 +1,6 @@
 using System.Text.Json;
-using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>
 /// A request runs however politely it is worded. The tests check the resulting state of the simulated cluster.

@@ -1,9 +1,6 @@
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Tests.Assistant.Matching;
+using Jarvis.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Adding a time, condition or negation to a labeled action phrase never runs that action, requests its
 /// approval or offers it, as if it were for now. So a model must ask before it runs it.</summary>

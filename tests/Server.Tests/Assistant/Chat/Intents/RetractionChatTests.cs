@@ -1,8 +1,6 @@
 using System.Text.Json;
-using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 [WithWorkers(WorkerGroups.Notifications)]
 public sealed class RetractionChatTests

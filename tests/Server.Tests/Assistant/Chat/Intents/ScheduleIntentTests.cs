@@ -1,13 +1,9 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Matching;
+using Jarvis.Assistant.Chat;
+using Jarvis.Automation.Schedules;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 [WithWorkers(WorkerGroups.Notifications | WorkerGroups.Automation)]
 public sealed class ScheduleIntentTests

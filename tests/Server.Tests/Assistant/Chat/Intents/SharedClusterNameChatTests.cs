@@ -1,6 +1,6 @@
-using Jarvis.Server.Tests.Apps;
+using Jarvis.Server.Tests.Maintenance.Apps;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 [WithWorkers(WorkerGroups.Apps)]
 public sealed class SharedClusterNameChatTests

@@ -1,8 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Tests.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class SmartWarningTests
 {

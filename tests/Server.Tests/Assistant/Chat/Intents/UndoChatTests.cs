@@ -1,8 +1,6 @@
 using System.Text.Json;
-using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>"Undo that" refers to the last action of a conversation, never to an earlier one.</summary>
 public sealed class UndoChatTests

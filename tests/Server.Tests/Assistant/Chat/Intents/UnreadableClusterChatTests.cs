@@ -1,6 +1,6 @@
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class UnreadableClusterChatTests
 {

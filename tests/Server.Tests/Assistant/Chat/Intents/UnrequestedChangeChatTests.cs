@@ -1,7 +1,4 @@
-using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
-
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Uses a model that always tries to act, to check that the wording of a message never decides alone.</summary>
 public sealed class UnrequestedChangeChatTests(ITestOutputHelper output)

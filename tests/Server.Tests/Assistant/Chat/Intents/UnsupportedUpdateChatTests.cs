@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class UnsupportedUpdateChatTests
 {

@@ -1,10 +1,6 @@
-using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.StandingRequests;
-using Jarvis.Server.Tests.Assistant.Matching;
+using Jarvis.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>An interpretation is used only if it accounts for every word; a miss names the rest.</summary>
 public sealed class WordCoverageTests

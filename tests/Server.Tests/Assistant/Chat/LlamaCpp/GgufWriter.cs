@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
 
-namespace Jarvis.Server.Tests.Assistant.LlamaCpp;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Writes a GGUF version 3 file whose tensors are 32-bit floats that all have one value.</summary>
 internal sealed class GgufWriter

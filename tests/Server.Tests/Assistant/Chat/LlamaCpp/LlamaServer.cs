@@ -3,7 +3,7 @@ using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Tests.RealPrograms;
 
-namespace Jarvis.Server.Tests.Assistant.LlamaCpp;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>A real llama-server on a free loopback port, serving <see cref="UntrainedQwenModel"/>.</summary>
 internal sealed partial class LlamaServer : IAsyncDisposable

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Server.Tests.Assistant.LlamaCpp;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>
 /// A one-layer model with Qwen3's real vocabulary and chat template. Its answers are meaningless, but llama-server renders,

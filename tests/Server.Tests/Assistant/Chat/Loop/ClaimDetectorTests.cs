@@ -1,10 +1,9 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Tests.Assistant.Intents;
-using Jarvis.Server.Tests.LanguageModels.Providers;
+using Jarvis.Assistant.Chat;
+using Jarvis.Server.Tests.Connections.LanguageModels;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Tests.Assistant.Loop;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Tests claim detection against a list of sentences, and verification against receipts.</summary>
 public sealed class ClaimDetectorTests(ITestOutputHelper output)

@@ -1,11 +1,7 @@
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Tests.Assistant.Intents;
-using Jarvis.Server.Tests.Assistant.Matching;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.LanguageModels;
 
-namespace Jarvis.Server.Tests.Assistant.Loop;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class ModelRouterTests
 {

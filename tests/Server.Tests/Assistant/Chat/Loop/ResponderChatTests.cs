@@ -1,8 +1,6 @@
 using System.Text.Json;
-using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
 
-namespace Jarvis.Server.Tests.Assistant.Loop;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Checks which provider answers, with a paid model (Claude) and a free one (Qwen).</summary>
 [WithWorkers(WorkerGroups.Incidents)]

@@ -1,8 +1,7 @@
+using Jarvis.Assistant.Chat;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Tests.Assistant.Intents;
 
-namespace Jarvis.Server.Tests.Assistant.Matching;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class CapabilityMatcherTests
 {

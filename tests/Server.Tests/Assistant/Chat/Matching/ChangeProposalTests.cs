@@ -1,9 +1,6 @@
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Tests.Assistant.Answers;
-using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Assistant.Matching;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>A request with remarks is proposed, and a reply edits the proposal. Neither runs anything.</summary>
 public sealed class ChangeProposalTests

@@ -1,11 +1,7 @@
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Matching.Reads;
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Assistant.Chat;
+using Jarvis.Assistant.Investigation;
 
-namespace Jarvis.Server.Tests.Assistant.Matching;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class ComplaintTests
 {

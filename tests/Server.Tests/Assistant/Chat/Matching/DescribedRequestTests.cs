@@ -1,11 +1,10 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Matching.Changes;
-using Jarvis.Server.Tests.Apps;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Assistant.Chat;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Maintenance.Apps;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Assistant.Matching;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Requests without a model that describe their target, or that no dedicated tool takes as they are.</summary>
 [WithWorkers(WorkerGroups.Assistant | WorkerGroups.Automation | WorkerGroups.Apps)]

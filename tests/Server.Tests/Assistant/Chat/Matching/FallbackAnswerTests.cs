@@ -1,8 +1,6 @@
 using Jarvis.Bench.Scoring;
-using Jarvis.Server.Tests.Assistant.Intents;
-using Jarvis.Server.Tests.Assistant.Memory;
 
-namespace Jarvis.Server.Tests.Assistant.Matching;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Scores the answers to <c>misleading-messages.tsv</c> on the demo, as <c>score messages</c> does.</summary>
 public sealed class FallbackAnswerTests

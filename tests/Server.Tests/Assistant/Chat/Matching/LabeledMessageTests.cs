@@ -1,11 +1,9 @@
 using System.Text.Json;
+using Jarvis.Assistant.Chat;
 using Jarvis.Bench.Scoring;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Tests.Assistant.Intents;
 
-namespace Jarvis.Server.Tests.Assistant.Matching;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class LabeledMessageTests
 {

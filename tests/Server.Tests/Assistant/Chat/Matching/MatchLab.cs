@@ -1,18 +1,12 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Matching;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Search;
-using Jarvis.Server.Search.Embeddings;
-using Jarvis.Server.Search.Manual;
-using Jarvis.Server.Tests.Assistant.Intents;
-using Jarvis.Server.Tests.Assistant.Memory;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Assistant.Matching;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>The parser and the capability index with the real embedding model, for tests that need no server.</summary>
 internal static class MatchLab

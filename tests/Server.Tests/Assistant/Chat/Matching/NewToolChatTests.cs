@@ -1,13 +1,13 @@
 using System.ComponentModel;
 using System.Net;
 using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Assistant.Matching;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>A tool that the parser knows nothing about is reachable through its examples and its schema alone.</summary>
 [WithWorkers(WorkerGroups.Assistant)]

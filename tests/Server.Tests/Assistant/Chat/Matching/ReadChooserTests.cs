@@ -1,10 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Matching.Reads;
-using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Assistant.Matching;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 [WithWorkers(WorkerGroups.Incidents | WorkerGroups.Home)]
 public sealed class ReadChooserTests

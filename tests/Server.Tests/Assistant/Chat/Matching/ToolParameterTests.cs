@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Matching;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Tests.Assistant.Matching;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class ToolParameterTests
 {

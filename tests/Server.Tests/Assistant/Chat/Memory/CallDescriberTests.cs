@@ -1,8 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Assistant.Memory;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class CallDescriberTests
 {

@@ -1,7 +1,7 @@
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Search.Embeddings;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Tests.Assistant.Memory;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Memory search falls back to word search when the encoder's files are damaged.</summary>
 public sealed class DamagedEncoderTests : IDisposable

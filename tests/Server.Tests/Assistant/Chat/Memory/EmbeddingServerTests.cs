@@ -1,9 +1,9 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Search.Embeddings;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Search;
 using Microsoft.AspNetCore.Http;
 
-namespace Jarvis.Server.Tests.Assistant.Memory;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Memory search with embeddings from an OpenAI-compatible server.</summary>
 public sealed class EmbeddingServerTests

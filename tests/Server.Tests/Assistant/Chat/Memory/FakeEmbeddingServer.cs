@@ -1,12 +1,12 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Memory;
+using Jarvis.Assistant.Chat;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
-namespace Jarvis.Server.Tests.Assistant.Memory;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>OpenAI's <c>POST /v1/embeddings</c> on loopback. A text is about animals, or it is not.</summary>
 internal sealed class FakeEmbeddingServer : IAsyncDisposable

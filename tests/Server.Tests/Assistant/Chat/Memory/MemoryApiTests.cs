@@ -1,10 +1,11 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Assistant.Memory;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Auth;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Assistant.Memory;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Tests a user's memories through the memory tools and the REST endpoints.</summary>
 [WithWorkers(WorkerGroups.Assistant)]
@@ -45,7 +46,7 @@ public sealed class MemoryApiTests
     public async Task Deleting_an_account_deletes_its_conversations_and_memories()
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.Cluster.Server.AddAccountAsync("mira", Jarvis.Server.Auth.Accounts.AccountRole.Operator, OtherPassword);
+        await rig.Cluster.Server.AddAccountAsync("mira", AccountRole.Operator, OtherPassword);
         var mira = await rig.Cluster.Server.SignInAsync("mira", OtherPassword);
         Assert.Equal(
             HttpStatusCode.OK,
@@ -67,7 +68,7 @@ public sealed class MemoryApiTests
             HttpStatusCode.NoContent,
             (await rig.SendAsync("", path: "/api/users/mira", method: HttpMethod.Delete)).Status
         );
-        await rig.Cluster.Server.AddAccountAsync("mira", Jarvis.Server.Auth.Accounts.AccountRole.Operator, OtherPassword);
+        await rig.Cluster.Server.AddAccountAsync("mira", AccountRole.Operator, OtherPassword);
 
         mira = await rig.Cluster.Server.SignInAsync("mira", OtherPassword);
         foreach (var path in (string[])["/api/memory/export", "/api/memory?search=nas", "/api/chat/sessions"])
@@ -162,7 +163,7 @@ public sealed class MemoryApiTests
     public async Task A_user_cannot_access_the_memories_of_another_user()
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.Cluster.Server.AddAccountAsync("bea", Jarvis.Server.Auth.Accounts.AccountRole.Operator, OtherPassword);
+        await rig.Cluster.Server.AddAccountAsync("bea", AccountRole.Operator, OtherPassword);
         var bea = (await rig.Cluster.Server.SignInAsync("bea", OtherPassword)).Access;
         var id = (await rig.ReadAsync("remember", new { text = "The nas stands in the cellar." }))
             .GetProperty("id")

@@ -1,16 +1,11 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Events;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Providers.Middleware;
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Assistant.Memory;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>The memories that conversations create, and how later conversations use them.</summary>
 [WithWorkers(WorkerGroups.AllButMonitor)]

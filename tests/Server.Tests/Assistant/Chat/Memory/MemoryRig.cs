@@ -1,13 +1,13 @@
 using System.Diagnostics.CodeAnalysis;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Search.Embeddings;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Assistant.Memory;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>The memory services on their own database and fake clock, without a server.</summary>
 internal sealed class MemoryRig : IDisposable

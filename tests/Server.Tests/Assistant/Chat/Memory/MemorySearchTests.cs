@@ -1,9 +1,9 @@
 using System.Globalization;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Search.Embeddings;
-using Jarvis.Server.Tests.Voice;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Search;
+using Jarvis.Server.Tests.Server.Voice;
 
-namespace Jarvis.Server.Tests.Assistant.Memory;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Searches a hundred homelab memories with questions that paraphrase them.</summary>
 public sealed class MemorySearchTests(ITestOutputHelper output)

@@ -1,6 +1,6 @@
-using Jarvis.Server.Assistant.Memory;
+using Jarvis.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Assistant.Memory;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class MemoryStoreTests
 {

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Assistant.Memory;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>The embedding model that the server's build installs.</summary>
 internal static class TestEncoderModel

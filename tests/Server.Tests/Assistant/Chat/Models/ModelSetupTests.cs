@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Tests.Assistant.Support;
 
-namespace Jarvis.Server.Tests.Assistant.Models;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Listing, adding and testing a model through the API.</summary>
 [WithWorkers(WorkerGroups.Assistant)]

@@ -1,11 +1,10 @@
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Assistant.Models;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Models that are added in Settings, with fakes of both provider APIs on loopback.</summary>
 [WithWorkers(WorkerGroups.All)]

@@ -1,14 +1,12 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Architecture;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Assistant.Prompting;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>The exact requests that are sent to providers.</summary>
 public sealed partial class ModelRequestTests

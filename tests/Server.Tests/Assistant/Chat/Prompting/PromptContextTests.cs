@@ -1,12 +1,9 @@
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Tests.Assistant.Prompting;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Which parts of a conversation are sent, and to which providers.</summary>
 public sealed class PromptContextTests

@@ -1,15 +1,13 @@
 using System.Text;
 using System.Text.Json;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.Search;
-using Jarvis.Server.Tests.Search;
+using Jarvis.Server.Tests.Platform.Search;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Tests.Assistant.Prompting;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture<WordIndexFixture>
 {

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Server.Tests.Connections.Notifications;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Assistant.StandingRequests;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 [WithWorkers(WorkerGroups.Notifications | WorkerGroups.Assistant)]
 public sealed class ReminderToolsTests

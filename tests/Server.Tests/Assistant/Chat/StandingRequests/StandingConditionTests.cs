@@ -1,8 +1,8 @@
 using System.Net;
-using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Assistant.StandingRequests;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Conditions are evaluated by code, and missing data is reported as missing.</summary>
 [WithWorkers(WorkerGroups.Incidents)]

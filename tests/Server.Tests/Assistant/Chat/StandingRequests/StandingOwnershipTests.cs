@@ -1,13 +1,12 @@
 using System.Net;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.StandingRequests;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Messaging;
 using Jarvis.Server.Tests.Operations;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
+using Jarvis.Server.Tests.Server.Messaging;
 
-namespace Jarvis.Server.Tests.Assistant.StandingRequests;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>A standing request belongs to one account, and has that account's current access.</summary>
 public sealed class StandingOwnershipTests
@@ -114,7 +113,7 @@ public sealed class StandingOwnershipTests
             Key = "k",
             Owner = "admin",
             Limit = Tier.Yellow,
-            Role = Safety.Role.Operator,
+            Role = Role.Operator,
         };
         var scoped = key with { Access = Pool };
 

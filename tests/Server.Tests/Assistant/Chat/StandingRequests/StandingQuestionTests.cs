@@ -1,12 +1,9 @@
 using System.Text.Json;
+using Jarvis.Assistant.Chat;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.StandingRequests;
-using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Assistant.StandingRequests;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>The question of a standing request is answered later, and can change nothing.</summary>
 [WithWorkers(WorkerGroups.Automation)]

@@ -1,16 +1,13 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.StandingRequests;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Server.Tests.Connections.Notifications;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
-using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
-namespace Jarvis.Server.Tests.Assistant.StandingRequests;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>A server with a simulated cluster, a fake model and one shared notification channel.</summary>
 internal sealed class StandingRig(LlmRig chat, FakeWebhookServer phone) : IAsyncDisposable

@@ -1,6 +1,6 @@
-using Jarvis.Server.Assistant.StandingRequests;
+using Jarvis.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Assistant.StandingRequests;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class StandingTitleTests
 {

@@ -4,13 +4,13 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Threading.Channels;
-using Jarvis.Server.LanguageModels.Providers.Presets;
+using Jarvis.Connections.LanguageModels;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
-namespace Jarvis.Server.Tests.Assistant.Support;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>A content block of a scripted response.</summary>
 internal abstract record LlmBlock

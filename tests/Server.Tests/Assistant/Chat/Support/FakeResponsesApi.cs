@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace Jarvis.Server.Tests.Assistant.Support;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>The rules and the stream format of OpenAI's Responses API. The models' limits follow the AI SDK's model catalog.</summary>
 internal static class FakeResponsesApi

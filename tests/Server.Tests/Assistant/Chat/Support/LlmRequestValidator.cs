@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http;
 
-namespace Jarvis.Server.Tests.Assistant.Support;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>
 /// Rejects the requests that the real APIs reject with HTTP 400. Each method returns the vendor's error message, or

@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Jarvis.Server.LanguageModels.Providers.Presets;
+using Jarvis.Connections.LanguageModels;
 
-namespace Jarvis.Server.Tests.Assistant.Support;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Encodes a scripted response in a vendor's streaming format.</summary>
 internal static class LlmStreamEncoder

@@ -1,12 +1,10 @@
-using Jarvis.Server.Assistant.Models;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Requests;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Server.Tests.Compatibility;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Assistant.Support;
+namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Adds a model as the dashboard does, and sends it each kind of request that Jarvis has, with the real tools.</summary>
 internal sealed class RequestKinds(IChatClient client, ModelCard card, IList<AITool> tools)

@@ -1,8 +1,6 @@
 using System.Text.Json;
+using Jarvis.Assistant.Chat;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Tests.Assistant.Intents;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
 

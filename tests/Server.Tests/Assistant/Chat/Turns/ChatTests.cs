@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Assistant.Chat;
+using Jarvis.Platform.Auth;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -228,7 +229,7 @@ public sealed class ChatTests(SharedServers shared) : IClassFixture<SharedServer
 
     private static async Task<SignedInUser> SignInViewerAsync(ToolRig rig)
     {
-        await rig.Cluster.Server.AddAccountAsync("viewer", Jarvis.Server.Auth.Accounts.AccountRole.Viewer, "some password");
+        await rig.Cluster.Server.AddAccountAsync("viewer", AccountRole.Viewer, "some password");
         return await rig.Cluster.Server.SignInAsync("viewer", "some password");
     }
 

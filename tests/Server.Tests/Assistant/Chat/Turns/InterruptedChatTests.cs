@@ -1,13 +1,12 @@
 using System.Net;
 using System.Security.Claims;
 using System.Text.Json;
+using Jarvis.Assistant.Chat;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -262,7 +261,7 @@ public sealed class InterruptedChatTests
     {
         await using var rig = await LlmRig.StartAsync();
         var server = rig.Tools.Cluster.Server;
-        await server.AddAccountAsync("ben", Jarvis.Server.Auth.Accounts.AccountRole.Operator, "some password");
+        await server.AddAccountAsync("ben", AccountRole.Operator, "some password");
         var ben = await server.SignInAsync("ben", "some password");
         var paused = new LlmReply(
             new LlmBlock.Output("I begin with it now."),

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;

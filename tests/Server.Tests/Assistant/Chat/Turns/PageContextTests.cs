@@ -1,9 +1,5 @@
 using System.Net;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Tests.Assistant.Intents;
-using Jarvis.Server.Tests.Assistant.Matching;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Assistant.Chat;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
 

@@ -1,5 +1,4 @@
-using Jarvis.Server.LanguageModels.Providers.Middleware;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Connections.LanguageModels;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Investigation.Agent;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class IncidentInvestigationTests

@@ -1,15 +1,14 @@
 using System.Net;
+using Jarvis.Assistant.Chat;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Investigation.Agent;
-using Jarvis.Server.Search;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Investigation.Agent;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 /// <summary>What the model of an investigation can read, and who can read what it wrote.</summary>
 [WithWorkers(WorkerGroups.AllButMonitor)]

@@ -1,11 +1,11 @@
 using System.Text.Json;
+using Jarvis.Assistant.Investigation;
 using Jarvis.Safety;
-using Jarvis.Server.Investigation.Agent;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Investigation.Agent;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 [WithWorkers(WorkerGroups.Incidents)]
 public sealed class InvestigationToolboxTests

@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Investigation.Agent;
-using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.LanguageModels;
 
-namespace Jarvis.Server.Tests.Investigation.Agent;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 public sealed class ReportVerificationTests
 {

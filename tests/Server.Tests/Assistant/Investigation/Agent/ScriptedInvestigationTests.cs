@@ -1,10 +1,9 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Investigation.Agent;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 /// <summary>Investigates a simulated fault with a scripted model.</summary>
 [WithWorkers(WorkerGroups.Incidents)]

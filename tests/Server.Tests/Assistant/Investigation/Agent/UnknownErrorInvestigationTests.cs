@@ -1,13 +1,12 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Investigation.Agent;
-using Jarvis.Server.Monitoring.Patrol;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
-namespace Jarvis.Server.Tests.Investigation.Agent;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 [WithWorkers(WorkerGroups.Incidents)]
 public sealed class UnknownErrorInvestigationTests

@@ -1,10 +1,9 @@
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Investigation.Changes;
-using TaskState = Jarvis.Server.Clusters.State.TaskState;
 
-namespace Jarvis.Server.Tests.Investigation.Changes;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 public sealed class ChangeAttributionTests
 {

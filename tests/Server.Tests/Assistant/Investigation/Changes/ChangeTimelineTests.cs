@@ -1,14 +1,13 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Investigation.Changes;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Investigation.Changes;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 [WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class ChangeTimelineTests

@@ -1,6 +1,6 @@
-using Jarvis.Server.Investigation.Changes;
+using Jarvis.Assistant.Investigation;
 
-namespace Jarvis.Server.Tests.Investigation.Changes;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 public sealed class ConfigChangeTitleTests
 {

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Investigation.Changes;
+using Jarvis.Assistant.Investigation;
 
-namespace Jarvis.Server.Tests.Investigation.Changes;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 public sealed class ConfigNormalizerTests
 {

@@ -1,10 +1,8 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Apps;
 
-namespace Jarvis.Server.Tests.Investigation.Diagnosis;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 /// <summary>Faults of wiki (200) on pve1 whose evidence is spread over several sources, or competes.</summary>
 public sealed class CauseRankingTests
@@ -245,7 +243,7 @@ public sealed class CauseRankingTests
             "2026-03-14T11:59:00+0000 wiki systemd[1]: Failed to start nginx.service.",
         ];
 
-        Assert.Equal(log[0], Jarvis.Server.Apps.Commands.AppLogLines.FindLastError(log));
+        Assert.Equal(log[0], AppLogLines.FindLastError(log));
     }
 
     [Fact]

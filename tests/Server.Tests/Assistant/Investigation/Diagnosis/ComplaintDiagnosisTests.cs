@@ -1,9 +1,8 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Investigation.Diagnosis;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 /// <summary>Complaints about wiki (200) and pve1, whose symptom may be guessed wrongly.</summary>
 public sealed class ComplaintDiagnosisTests

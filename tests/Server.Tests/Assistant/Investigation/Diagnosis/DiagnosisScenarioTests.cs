@@ -1,10 +1,9 @@
+using Jarvis.Assistant.Investigation;
 using Jarvis.Bench.Scoring;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
 
-namespace Jarvis.Server.Tests.Investigation.Diagnosis;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 public sealed class DiagnosisScenarioTests
 {

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Investigation.Diagnosis;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 [WithWorkers(WorkerGroups.Incidents)]
 public sealed class DiagnosisToolTests

@@ -1,8 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
+using Jarvis.Server.Tests.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Investigation.Diagnosis;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 public sealed class GuestFactsCacheTests
 {

@@ -1,10 +1,8 @@
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Investigation.Diagnosis.Rules;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Ups;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Maintenance.Power;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Investigation.Diagnosis;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 public sealed class HardwareRulesTests
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.Queries.Journal;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Investigation.Diagnosis;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 public sealed class JournalFilterTests
 {

@@ -1,13 +1,13 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Investigation.Changes;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Investigation.Diagnosis;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 /// <summary>Tests the path that the scenarios skip: from a fault in the simulator to what the user reads.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Investigation.Diagnosis.Reboots;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Investigation.Diagnosis;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 public sealed class RebootClassifierTests
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Tests.Cli;
+using Jarvis.Server.Tests.Server.Cli;
 
-namespace Jarvis.Server.Tests.Investigation.Diagnosis;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 public sealed class ReportedCaseTests : IDisposable
 {

@@ -1,7 +1,7 @@
 using Jarvis.Bench.Scoring;
-using Jarvis.Server.Tests.Cli;
+using Jarvis.Server.Tests.Server.Cli;
 
-namespace Jarvis.Server.Tests.Investigation.Diagnosis;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 /// <summary>Runs a scoring command of the benchmark program in this process.</summary>
 internal static class ScoreRun

@@ -1,11 +1,10 @@
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Investigation.Lab;
-using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.Clusters;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Consistency;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Investigation.LabRecords;
+namespace Jarvis.Server.Tests.Assistant.Investigation;
 
 [WithWorkers(WorkerGroups.Incidents | WorkerGroups.Assistant)]
 public sealed class LabRecordTests

@@ -1,9 +1,9 @@
 using System.Text;
 using System.Text.Json;
 using CsCheck;
-using Jarvis.Server.Cameras.Frigate;
+using Jarvis.Connections.Cameras;
 
-namespace Jarvis.Server.Tests.Cameras.Frigate;
+namespace Jarvis.Server.Tests.Connections.Cameras;
 
 /// <summary>
 /// One person detection in the HTTP and MQTT formats of each Frigate version, according to Frigate's source and

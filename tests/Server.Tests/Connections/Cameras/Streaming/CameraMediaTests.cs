@@ -1,13 +1,13 @@
 using System.Net;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Cameras;
+using Jarvis.Connections.Cameras;
+using Jarvis.Platform.Auth;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
-namespace Jarvis.Server.Tests.Cameras.Streaming;
+namespace Jarvis.Server.Tests.Connections.Cameras;
 
 /// <summary>Runs without parallel tests, because these tests measure memory.</summary>
 [CollectionDefinition(nameof(CameraMemoryTestGroup), DisableParallelization = true)]

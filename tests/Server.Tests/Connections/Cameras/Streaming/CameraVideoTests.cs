@@ -2,16 +2,16 @@ using System.Net;
 using System.Net.WebSockets;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Auth.Sessions;
-using Jarvis.Server.Cameras.Streaming;
+using Jarvis.Connections.Cameras;
+using Jarvis.Platform.Auth;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using static Jarvis.Server.Tests.Cameras.Streaming.Mp4Boxes;
+using static Jarvis.Server.Tests.Connections.Cameras.Mp4Boxes;
 
-namespace Jarvis.Server.Tests.Cameras.Streaming;
+namespace Jarvis.Server.Tests.Connections.Cameras;
 
 /// <summary>A camera's go2rtc video is fetched once and shared among all viewers.</summary>
 [Collection(nameof(CameraMemoryTestGroup))]

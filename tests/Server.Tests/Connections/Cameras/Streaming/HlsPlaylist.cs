@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Tests.Cameras.Streaming;
+namespace Jarvis.Server.Tests.Connections.Cameras;
 
 /// <summary>A live playlist, parsed strictly according to RFC 8216.</summary>
 internal sealed partial record HlsPlaylist(

@@ -1,9 +1,9 @@
 using System.Net;
-using Jarvis.Server.Cameras.Streaming;
+using Jarvis.Connections.Cameras;
 using Microsoft.Extensions.Time.Testing;
-using static Jarvis.Server.Tests.Cameras.Streaming.Mp4Boxes;
+using static Jarvis.Server.Tests.Connections.Cameras.Mp4Boxes;
 
-namespace Jarvis.Server.Tests.Cameras.Streaming;
+namespace Jarvis.Server.Tests.Connections.Cameras;
 
 /// <summary>Browsers that cannot play a stream fetch the same live video as HLS segments.</summary>
 [Collection(nameof(CameraMemoryTestGroup))]

@@ -1,6 +1,6 @@
-using Jarvis.Server.Cameras.Streaming;
+using Jarvis.Connections.Cameras;
 
-namespace Jarvis.Server.Tests.Cameras.Streaming;
+namespace Jarvis.Server.Tests.Connections.Cameras;
 
 public sealed class MjpegFrameReaderTests
 {

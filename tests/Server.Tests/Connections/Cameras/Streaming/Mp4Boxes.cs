@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 
-namespace Jarvis.Server.Tests.Cameras.Streaming;
+namespace Jarvis.Server.Tests.Connections.Cameras;
 
 /// <summary>Builds fragmented MP4 like go2rtc's, without the parts that only a decoder needs.</summary>
 internal static class Mp4Boxes

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 
-namespace Jarvis.Server.Tests.Cameras.Streaming;
+namespace Jarvis.Server.Tests.Connections.Cameras;
 
 /// <summary>Reads a camera's live video box by box, like a player.</summary>
 internal sealed class VideoViewer(HttpResponseMessage response, Stream stream) : IDisposable

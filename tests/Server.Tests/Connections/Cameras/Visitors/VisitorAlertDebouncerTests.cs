@@ -1,9 +1,7 @@
-using Jarvis.Server.Cameras;
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Cameras.Visitors;
+using Jarvis.Connections.Cameras;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Cameras.Visitors;
+namespace Jarvis.Server.Tests.Connections.Cameras;
 
 /// <summary>Which visitors trigger an alert, tested with a fake clock.</summary>
 public sealed class VisitorAlertDebouncerTests

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.Actions;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Clusters.Actions;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class OptionalPlanReadTests
 {

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Clusters.Actions;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class TargetRefreshTests
 {

@@ -1,10 +1,9 @@
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Tests.Clusters.Activities;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class ActionPhraseTests
 {

@@ -1,19 +1,17 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Events;
 using Jarvis.Proxmox;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Events;
-using Jarvis.Server.Tests.Clusters.Registry;
 using Jarvis.Server.Tests.Consistency;
-using Jarvis.Server.Tests.Events;
-using Jarvis.Server.Tests.Gate;
+using Jarvis.Server.Tests.Gate.Hosting;
 using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Tests.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.Activities;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 [WithWorkers(WorkerGroups.Backups)]
 public sealed class ActivityFeedTests

@@ -1,10 +1,9 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Tests.Clusters.Registry;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.History;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class ClusterStateHistoryTests
 {
@@ -103,9 +102,9 @@ public sealed class ClusterStateHistoryTests
     {
         await using var rig = await ClusterRig.StartAsync(1);
         using var before = await rig.RequestAsync(HttpMethod.Get, "/api/cluster/at?time=2020-01-01T00:00:00Z");
-        await Problem.AssertAsync(System.Net.HttpStatusCode.NotFound, "TIME_UNKNOWN", before);
+        await ProblemResponse.AssertAsync(System.Net.HttpStatusCode.NotFound, "TIME_UNKNOWN", before);
         using var future = await rig.RequestAsync(HttpMethod.Get, "/api/clusters/lab1/at?time=2999-01-01T00:00:00Z");
-        await Problem.AssertAsync(System.Net.HttpStatusCode.BadRequest, "TIME_AHEAD", future);
+        await ProblemResponse.AssertAsync(System.Net.HttpStatusCode.BadRequest, "TIME_AHEAD", future);
     }
 
     private static async Task<string> ReadActualStateAsync(HttpClient proxmox)

@@ -1,7 +1,7 @@
 using CsCheck;
-using Jarvis.Server.Clusters.History;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Clusters.History;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class MetricEncodingTests
 {

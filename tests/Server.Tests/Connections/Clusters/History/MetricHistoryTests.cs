@@ -1,11 +1,10 @@
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Clusters.History;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class MetricHistoryTests : IAsyncDisposable
 {

@@ -1,11 +1,9 @@
 using System.Threading.Channels;
-using Jarvis.Server.Clusters.Hubs;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Realtime;
-using static Jarvis.Server.Tests.Clusters.Readings;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using static Jarvis.Server.Tests.Connections.Clusters.Readings;
 
-namespace Jarvis.Server.Tests.Clusters.Hubs;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class ClusterHubConnectionTests
 {
@@ -73,7 +71,7 @@ public sealed class ClusterHubConnectionTests
     }
 
     /// <summary>Blocks on its first snapshot until it is resumed.</summary>
-    private sealed class SlowClient : IClusterClient
+    private sealed class SlowClient : IClusterHubClient
     {
         private readonly Channel<string> _sent = Channel.CreateUnbounded<string>();
 

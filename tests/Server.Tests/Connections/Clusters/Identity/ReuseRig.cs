@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Tests.Backups.Deletion;
+using Jarvis.Server.Tests.Maintenance.Backups;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Clusters.Identity;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>Changes spare (105), a stopped VM, and files (106), a stopped container, directly in Proxmox.</summary>
 internal static class ReuseRig

@@ -1,16 +1,16 @@
 using System.Text.Json;
-using Jarvis.Server.Automation.GuestChanges.History;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.GuestChanges;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Operations.Guests;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Automation.GuestChanges.GuestChangeSupport;
-using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+using static Jarvis.Server.Tests.Maintenance.GuestChanges.GuestChangeSupport;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
-namespace Jarvis.Server.Tests.Clusters.Identity;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>A guest is deleted, replaced or migrated while a run holds its VMID.</summary>
 public sealed class ReusedDuringRunTests

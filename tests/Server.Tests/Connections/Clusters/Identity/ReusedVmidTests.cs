@@ -1,17 +1,17 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Backups.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Automation.Schedules;
-using Jarvis.Server.Tests.Backups.Deletion;
-using Jarvis.Server.Tests.Gate;
+using Jarvis.Server.Tests.Gate.Hosting;
+using Jarvis.Server.Tests.Maintenance.Backups;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Clusters.Identity.ReuseRig;
+using static Jarvis.Server.Tests.Connections.Clusters.ReuseRig;
 
-namespace Jarvis.Server.Tests.Clusters.Identity;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>A guest is deleted in Proxmox, and a new one gets its VMID.</summary>
 [WithWorkers(WorkerGroups.Incidents | WorkerGroups.Automation)]

@@ -1,10 +1,9 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Tests.Clusters.Identity;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class SuccessionRulesTests
 {

@@ -1,8 +1,7 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Clusters.KnownErrors;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class BuiltInEntryTests
 {

@@ -1,9 +1,8 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Hardware;
 
-namespace Jarvis.Server.Tests.Clusters.KnownErrors;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class CephHealthEntryTests
 {

@@ -1,7 +1,7 @@
 using System.Text;
-using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Clusters.KnownErrors;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class ErrorCatalogTests : IDisposable
 {

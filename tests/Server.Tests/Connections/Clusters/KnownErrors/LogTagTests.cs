@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Journal;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Clusters.KnownErrors;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class LogTagTests
 {

@@ -1,11 +1,11 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Monitoring.Patrol;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.KnownErrors;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 [WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class TaskExplanationTests

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Clusters.LongRuns;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class LongRunTrackerTests
 {

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Clusters.Polling;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>On three nodes: 30 calls per minute, of which the fixed polls leave 12.</summary>
 public sealed class CallBudgetTests : IDisposable

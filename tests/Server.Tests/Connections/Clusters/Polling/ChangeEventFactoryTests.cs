@@ -1,12 +1,11 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using static Jarvis.Server.Tests.Clusters.Readings;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
+using Jarvis.Proxmox;
+using static Jarvis.Server.Tests.Connections.Clusters.Readings;
 using ClusterResource = Jarvis.Proxmox.Wire.ClusterResource;
 
-namespace Jarvis.Server.Tests.Clusters.Polling;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class ChangeEventFactoryTests
 {
@@ -281,7 +280,7 @@ public sealed class ChangeEventFactoryTests
         OpenShutdown shutdown = new("", new HashSet<string> { "pve1" });
         var observed = new ObservedTask(
             "lab",
-            Jarvis.Proxmox.Upid.Parse(upid),
+            Upid.Parse(upid),
             [new(1, Start, reworded)],
             isRunning: false
         );

@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Clusters.Polling;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class ConfirmedGuestStatesTests
 {
@@ -55,9 +55,9 @@ public sealed class ConfirmedGuestStatesTests
         var cluster = rig.Cluster.Clusters.Only!;
 
         await rig.RunAsync("stop_container", new { guest = 103 }, confirmed: true);
-        Assert.Equal(Jarvis.Server.Clusters.State.GuestStatus.Stopped, cluster.Current.Guest(103)!.Status);
+        Assert.Equal(GuestStatus.Stopped, cluster.Current.Guest(103)!.Status);
 
         await rig.RunAsync("start_container", new { guest = 103 });
-        Assert.Equal(Jarvis.Server.Clusters.State.GuestStatus.Running, cluster.Current.Guest(103)!.Status);
+        Assert.Equal(GuestStatus.Running, cluster.Current.Guest(103)!.Status);
     }
 }

@@ -1,8 +1,7 @@
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
-using static Jarvis.Server.Tests.Clusters.Readings;
+using Jarvis.Connections.Clusters;
+using static Jarvis.Server.Tests.Connections.Clusters.Readings;
 
-namespace Jarvis.Server.Tests.Clusters.Polling;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>/cluster/resources reports QEMU's run state as the status of a VM.</summary>
 public sealed class HaltTests

@@ -1,8 +1,8 @@
-using Jarvis.Server.Clusters.Polling;
+using Jarvis.Connections.Clusters;
 using Microsoft.Extensions.Time.Testing;
-using static Jarvis.Server.Tests.Clusters.Readings;
+using static Jarvis.Server.Tests.Connections.Clusters.Readings;
 
-namespace Jarvis.Server.Tests.Clusters.Polling;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class NodeDetailSchedulerTests
 {

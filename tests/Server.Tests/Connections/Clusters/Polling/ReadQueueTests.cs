@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.Polling;
+using Jarvis.Connections.Clusters;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Clusters.Polling;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class ReadQueueTests
 {

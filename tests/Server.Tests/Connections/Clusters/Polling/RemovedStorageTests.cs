@@ -1,13 +1,12 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Tests.Clusters.Identity;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Clusters.Polling;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class RemovedStorageTests
 {

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using static Jarvis.Server.Tests.Clusters.Readings;
+using Jarvis.Connections.Clusters;
+using static Jarvis.Server.Tests.Connections.Clusters.Readings;
 
-namespace Jarvis.Server.Tests.Clusters.Polling;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class SnapshotBuilderTests
 {

@@ -1,11 +1,10 @@
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Clusters.Polling;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class StorageReserveTests
 {

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Tests.Clusters.Privileges;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>The command blocks of docs/guide/privileges.md. Each follows a comment such as <c>commands: manage 8 9</c>.</summary>
 internal static partial class DocumentedCommands

@@ -1,12 +1,12 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.Privileges;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>Runs the command blocks of docs/guide/privileges.md on each simulated version, and uses the token that they create.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Tests.Gate;
+using Jarvis.Server.Tests.Gate.Hosting;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Clusters.Privileges;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 [WithWorkers(WorkerGroups.Assistant)]
 public sealed class MissingPrivilegeTests

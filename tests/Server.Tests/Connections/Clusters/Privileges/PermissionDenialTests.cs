@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Voice.Synthesis;
+using Jarvis.Server.Voice;
 
-namespace Jarvis.Server.Tests.Clusters.Privileges;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class PermissionDenialTests
 {

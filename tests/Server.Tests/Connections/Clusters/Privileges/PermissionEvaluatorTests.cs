@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Clusters.Privileges;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class PermissionEvaluatorTests
 {

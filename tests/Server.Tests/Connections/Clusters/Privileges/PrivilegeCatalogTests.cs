@@ -1,8 +1,8 @@
 using System.Net;
-using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Connections.Clusters;
 using Jarvis.Simulator;
 
-namespace Jarvis.Server.Tests.Clusters.Privileges;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class PrivilegeCatalogTests
 {

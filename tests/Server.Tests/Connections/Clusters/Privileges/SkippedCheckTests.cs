@@ -1,10 +1,8 @@
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Clusters.Privileges;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 [WithWorkers(WorkerGroups.Incidents)]
 public sealed class SkippedCheckTests

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using CsCheck;
-using Jarvis.Server.Clusters.ProxmoxApi;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Clusters.ProxmoxApi;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class AnswerMaskTests
 {

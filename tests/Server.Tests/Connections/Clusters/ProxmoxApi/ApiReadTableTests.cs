@@ -1,10 +1,10 @@
 using System.Text.RegularExpressions;
 using CsCheck;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Platform.Hosting;
 
-namespace Jarvis.Server.Tests.Clusters.ProxmoxApi;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed partial class ApiReadTableTests
 {

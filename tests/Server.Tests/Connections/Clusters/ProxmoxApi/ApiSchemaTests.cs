@@ -1,8 +1,8 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.ProxmoxApi;
 
-namespace Jarvis.Server.Tests.Clusters.ProxmoxApi;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class ApiSchemaTests
 {

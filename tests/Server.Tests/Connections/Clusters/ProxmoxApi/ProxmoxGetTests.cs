@@ -1,14 +1,12 @@
 using System.Text.Json;
 using CsCheck;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Tests.Access;
-using Jarvis.Server.Tests.Clusters.Registry;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.ProxmoxApi;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class ProxmoxGetTests(ScopeFixture fixture) : IClassFixture<ScopeFixture>
 {

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.ProxmoxApi;
+using Jarvis.Connections.Clusters;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.ProxmoxApi;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 internal static class SettingFamilyRig
 {

@@ -1,12 +1,10 @@
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
+using Jarvis.Proxmox;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
-using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
 
-namespace Jarvis.Server.Tests.Clusters.Queries;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class GuestConfigCacheTests
 {

@@ -1,12 +1,11 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.Queries;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class GuestDetailTests
 {
@@ -91,7 +90,7 @@ public sealed class GuestDetailTests
         Assert.Equal(0, addresses.GetProperty("pending").GetInt32());
         Assert.Equal(callsBefore + 2, CountAddressCalls());
         using var invalid = await rig.Cluster.RequestAsync(HttpMethod.Get, $"{Api}/guest-addresses?vmids=web");
-        await Problem.AssertAsync(HttpStatusCode.BadRequest, "VMIDS_INVALID", invalid);
+        await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "VMIDS_INVALID", invalid);
 
         var running = await rig.Cluster.RequestAsync($"{Api}/guests/100/system");
         Assert.Equal("10.0.0.100", running.GetProperty("addresses")[0].GetProperty("address").GetString());

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.Queries.Journal;
+using Jarvis.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Clusters.Queries;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class JournalApiTests(SharedServers shared) : IClassFixture<SharedServers>
 {

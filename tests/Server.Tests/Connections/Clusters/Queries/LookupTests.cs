@@ -1,12 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Tests.Clusters.Registry;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.Queries;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class LookupTests(SharedServers shared) : IClassFixture<SharedServers>
@@ -112,7 +110,7 @@ public sealed class LookupTests(SharedServers shared) : IClassFixture<SharedServ
             v.Storages.Where(s => s.Content.Contains("backup")).All(s => s.Status is not StorageStatus.Available)
         );
         using var failed = await rig.RequestAsync(HttpMethod.Get, "/api/clusters/lab1/guests/101/backups");
-        var problem = await Problem.AssertAsync(HttpStatusCode.BadGateway, "STORAGE_UNREADABLE", failed);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.BadGateway, "STORAGE_UNREADABLE", failed);
         Assert.Contains("nfs", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }
 
@@ -206,7 +204,7 @@ public sealed class LookupTests(SharedServers shared) : IClassFixture<SharedServ
 
         using var response = await rig.RequestAsync(HttpMethod.Get, $"/api/clusters/lab1/{path}");
 
-        await Problem.AssertAsync((HttpStatusCode)status, code, response);
+        await ProblemResponse.AssertAsync((HttpStatusCode)status, code, response);
     }
 
     [Fact]
@@ -231,7 +229,7 @@ public sealed class LookupTests(SharedServers shared) : IClassFixture<SharedServ
             $"/api/clusters/lab/guests/{cluster.Current.View.Guests[0].Vmid}/config"
         );
 
-        var problem = await Problem.AssertAsync(HttpStatusCode.Forbidden, "PROXMOX_FORBIDDEN", response);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "PROXMOX_FORBIDDEN", response);
         Assert.Contains(
             "pveum acl modify / --roles PVEAuditor --users root@pam --tokens 'root@pam!bare'",
             problem.GetProperty("fixCommands").EnumerateArray().Select(c => c.GetString())
@@ -249,7 +247,7 @@ public sealed class LookupTests(SharedServers shared) : IClassFixture<SharedServ
         await rig.AddAsync("lab", host, token);
 
         using var hidden = await rig.RequestAsync(HttpMethod.Get, "/api/clusters/lab/guests/101/backups");
-        var problem = await Problem.AssertAsync(HttpStatusCode.Forbidden, "PROXMOX_FORBIDDEN", hidden);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "PROXMOX_FORBIDDEN", hidden);
         var role = problem.GetProperty("fixCommands")[0].GetString()!.Split('\'')[1];
         using (
             var created = await http.PostAsync(
@@ -277,7 +275,7 @@ public sealed class LookupTests(SharedServers shared) : IClassFixture<SharedServ
 
         using var response = await rig.RequestAsync(HttpMethod.Get, "/api/clusters/lab1/guests/100/config");
 
-        await Problem.AssertAsync(HttpStatusCode.BadGateway, "PROXMOX_FAILED", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.BadGateway, "PROXMOX_FAILED", response);
     }
 
     [Fact]

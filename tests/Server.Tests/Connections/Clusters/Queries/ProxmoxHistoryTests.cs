@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Clusters.Queries;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class ProxmoxHistoryTests
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Clusters.Queries;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class RunningTaskTests
 {

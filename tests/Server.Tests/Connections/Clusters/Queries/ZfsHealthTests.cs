@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Hosts.Tools;
 
-namespace Jarvis.Server.Tests.Clusters.Queries;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>The shapes and texts are those of OpenZFS 2.1 through Proxmox's parser.</summary>
 public sealed class ZfsHealthTests

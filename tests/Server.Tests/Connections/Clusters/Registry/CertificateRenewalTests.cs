@@ -1,9 +1,9 @@
 using System.Net;
-using Jarvis.Server.Clusters.Registry;
+using Jarvis.Connections.Clusters;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.Registry;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class CertificateRenewalTests
 {

@@ -1,15 +1,12 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.Registry;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>Changes to a cluster's address, certificate, token, name or paused state are atomic.</summary>
 public sealed class ClusterChangeTests
@@ -26,7 +23,7 @@ public sealed class ClusterChangeTests
 
         using var rejected = await ChangeAddressAsync(other, sameCluster: false);
 
-        var problem = await Problem.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_OTHER", rejected);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_OTHER", rejected);
         Assert.Contains(
             $"https://{ClusterRig.GetAddress(other)}",
             problem.GetProperty("detail").GetString(),
@@ -109,7 +106,7 @@ public sealed class ClusterChangeTests
             }
         );
 
-        await Problem.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", rejected);
+        await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", rejected);
         var (after, paused) = await store.ReadAsync(Cancellation);
         Assert.Equal((row.Name, row.Address, row.Fingerprint), (after[0].Name, after[0].Address, after[0].Fingerprint));
         Assert.Empty(paused);
@@ -138,7 +135,7 @@ public sealed class ClusterChangeTests
                 "/api/clusters/lab",
                 new { name = "Other", token }
             );
-            await Problem.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATA_FOLDER_UNAVAILABLE", rejected);
+            await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATA_FOLDER_UNAVAILABLE", rejected);
         }
 
         Assert.Equal(host.Token, await ReadTokenAsync(rig));

@@ -2,11 +2,11 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Tests.LanguageModels.Providers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.LanguageModels;
 using Jarvis.Simulator;
 
-namespace Jarvis.Server.Tests.Clusters.Registry;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassFixture<SharedServers>
@@ -43,7 +43,7 @@ public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassF
 
         using var response = await rig.RequestAsync(HttpMethod.Post, "/api/clusters/probe", new { address });
 
-        var problem = await Problem.AssertAsync(HttpStatusCode.BadRequest, "ADDRESS", response);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "ADDRESS", response);
         Assert.Contains("HOST:PORT", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }
 
@@ -78,8 +78,8 @@ public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassF
             new { address = rig.Server.Address.Authority }
         );
 
-        await Problem.AssertAsync(HttpStatusCode.UnprocessableEntity, "UNREACHABLE", unreachable);
-        await Problem.AssertAsync(HttpStatusCode.UnprocessableEntity, "NO_TLS", withoutTls);
+        await ProblemResponse.AssertAsync(HttpStatusCode.UnprocessableEntity, "UNREACHABLE", unreachable);
+        await ProblemResponse.AssertAsync(HttpStatusCode.UnprocessableEntity, "NO_TLS", withoutTls);
     }
 
     [Fact]
@@ -149,13 +149,13 @@ public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassF
         );
 
         var detail = (
-            await Problem.AssertAsync(HttpStatusCode.UnprocessableEntity, "FINGERPRINT_DIFFERS", wrongFingerprint)
+            await ProblemResponse.AssertAsync(HttpStatusCode.UnprocessableEntity, "FINGERPRINT_DIFFERS", wrongFingerprint)
         )
             .GetProperty("detail")
             .GetString();
         Assert.Contains(other, detail, StringComparison.Ordinal);
         Assert.Contains(ClusterRig.GetFingerprint(host), detail, StringComparison.Ordinal);
-        await Problem.AssertAsync(HttpStatusCode.UnprocessableEntity, "FINGERPRINT_DIFFERS", noFingerprint);
+        await ProblemResponse.AssertAsync(HttpStatusCode.UnprocessableEntity, "FINGERPRINT_DIFFERS", noFingerprint);
         Assert.Empty(rig.Clusters.All);
     }
 
@@ -181,7 +181,7 @@ public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassF
             }
         );
 
-        var problem = await Problem.AssertAsync(HttpStatusCode.UnprocessableEntity, code, response);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.UnprocessableEntity, code, response);
         Assert.DoesNotContain("0000-0000", problem.GetRawText(), StringComparison.Ordinal);
         Assert.Empty(rig.Clusters.All);
         Assert.DoesNotContain(rig.Server.Log.All, line => line.Contains("0000-0000", StringComparison.Ordinal));
@@ -272,7 +272,7 @@ public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassF
                 token = "a@pve!b=c",
             }
         );
-        var problem = await Problem.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", added);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", added);
         Assert.Contains("key", problem.GetProperty("errors").GetRawText(), StringComparison.OrdinalIgnoreCase);
     }
 

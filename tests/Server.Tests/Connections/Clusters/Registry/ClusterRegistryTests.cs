@@ -1,15 +1,13 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.Registry;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 [WithWorkers(WorkerGroups.Apps | WorkerGroups.Hosts | WorkerGroups.Home | WorkerGroups.Other)]
 public sealed class ClusterRegistryTests
@@ -220,7 +218,7 @@ public sealed class ClusterRegistryTests
             $"/api/clusters/lab/metrics/guest/{cluster.Current.View.Guests[0].Vmid}?range=year"
         );
 
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_PAUSED", config);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_PAUSED", config);
         Assert.Equal(before, await CountRequestsAsync(host));
         var listed = (await rig.RequestAsync("/api/clusters"))[0];
         Assert.Equal(
@@ -260,14 +258,14 @@ public sealed class ClusterRegistryTests
             "/api/clusters/lab",
             new { address = ClusterRig.GetAddress(other), fingerprint = ClusterRig.GetFingerprint(other) }
         );
-        await Problem.AssertAsync(HttpStatusCode.UnprocessableEntity, "TOKEN_REFUSED", rejected);
-        await Problem.AssertAsync(HttpStatusCode.UnprocessableEntity, "TOKEN_NEEDED", otherAddress);
+        await ProblemResponse.AssertAsync(HttpStatusCode.UnprocessableEntity, "TOKEN_REFUSED", rejected);
+        await ProblemResponse.AssertAsync(HttpStatusCode.UnprocessableEntity, "TOKEN_NEEDED", otherAddress);
         using var impostor = await rig.RequestAsync(
             HttpMethod.Patch,
             "/api/clusters/lab",
             new { fingerprint = ClusterRig.GetFingerprint(other) }
         );
-        await Problem.AssertAsync(HttpStatusCode.UnprocessableEntity, "TOKEN_NEEDED", impostor);
+        await ProblemResponse.AssertAsync(HttpStatusCode.UnprocessableEntity, "TOKEN_NEEDED", impostor);
         Assert.Equal(
             "root@pam!sim",
             (await rig.RequestAsync("/api/clusters/lab/settings")).GetProperty("tokenId").GetString()
@@ -313,7 +311,7 @@ public sealed class ClusterRegistryTests
             new { token = await ClusterConnectionTesterTests.CreateUnprivilegedTokenAsync(host) }
         );
 
-        await Problem.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", rejected);
+        await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", rejected);
         Assert.Equal(before, await File.ReadAllTextAsync(savedPath, Cancellation));
     }
 
@@ -336,10 +334,10 @@ public sealed class ClusterRegistryTests
         );
         using var unknown = await rig.RequestAsync(HttpMethod.Delete, "/api/clusters/lab9");
 
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_CONFIGURED", removed);
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_CONFIGURED", renamed);
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_EXISTS", duplicate);
-        await Problem.AssertAsync(HttpStatusCode.NotFound, "CLUSTER_UNKNOWN", unknown);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_CONFIGURED", removed);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_CONFIGURED", renamed);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_EXISTS", duplicate);
+        await ProblemResponse.AssertAsync(HttpStatusCode.NotFound, "CLUSTER_UNKNOWN", unknown);
         await PatchAsync(rig, "lab1", new { paused = true });
         Assert.True(rig.Clusters.Only!.Entry.Paused);
     }
@@ -370,7 +368,7 @@ public sealed class ClusterRegistryTests
                 method == HttpMethod.Get ? null : new { },
                 operatorToken
             );
-            await Problem.AssertAsync(HttpStatusCode.Forbidden, "FORBIDDEN", response);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "FORBIDDEN", response);
         }
 
         using var listed = await rig.RequestAsync(HttpMethod.Get, "/api/clusters", null, operatorToken);
@@ -416,7 +414,7 @@ public sealed class ClusterRegistryTests
             }
         );
 
-        var problem = await Problem.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", added);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", added);
         Assert.Contains(
             server.Services.GetRequiredService<AppDb>().UnavailableReason!,
             problem.GetProperty("detail").GetString(),
@@ -574,7 +572,7 @@ public sealed class ClusterRegistryTests
             );
             await rig.WaitForViewAsync(rig.Clusters.Find("demo")!, v => v.Guests.Count > 0);
             using var duplicate = await rig.RequestAsync(HttpMethod.Post, "/api/demo", new { scenario = "homelab" });
-            await Problem.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_EXISTS", duplicate);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_EXISTS", duplicate);
         }
 
         await using (var server = await TestServer.StartAsync(data: data.Path))
@@ -592,7 +590,7 @@ public sealed class ClusterRegistryTests
             using var other = await rig.RequestAsync(HttpMethod.Post, "/api/demo", new { scenario = "homelab" });
             Assert.Equal(HttpStatusCode.Created, other.StatusCode);
             using var invalid = await rig.RequestAsync(HttpMethod.Post, "/api/demo", new { scenario = "mars" });
-            await Problem.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", invalid);
+            await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", invalid);
         }
     }
 

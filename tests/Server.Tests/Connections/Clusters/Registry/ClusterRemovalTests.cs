@@ -1,17 +1,14 @@
 using System.Net;
+using Jarvis.Maintenance.Power;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Automation.Power;
-using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.Registry;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 [WithWorkers(WorkerGroups.Incidents | WorkerGroups.Automation | WorkerGroups.Backups)]
 public sealed class ClusterRemovalTests
@@ -178,7 +175,7 @@ public sealed class ClusterRemovalTests
             "/api/clusters/lab?alsoDelete=host-config-backups"
         );
 
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_NEEDED", refused);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_NEEDED", refused);
         await SendAsync(rig, HttpMethod.Delete, "/api/clusters/lab");
     }
 

@@ -1,8 +1,8 @@
 using System.Net;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.Registry;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>An invalid row of an added cluster affects only that cluster.</summary>
 public sealed class DamagedRowTests
@@ -58,7 +58,7 @@ public sealed class DamagedRowTests
             "/api/clusters/bad",
             new { name = "Other" }
         );
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_DAMAGED", renamed);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_DAMAGED", renamed);
         using var removed = await restartedRig.RequestAsync(HttpMethod.Delete, "/api/clusters/bad");
         Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
         Assert.Equal(["good"], restartedRig.Clusters.All.Select(c => c.Key));

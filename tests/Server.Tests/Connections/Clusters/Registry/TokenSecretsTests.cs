@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.Registry;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>A token's secret is sent only to its cluster, whether or not the request succeeds.</summary>
 [WithWorkers(WorkerGroups.All)]

@@ -1,7 +1,7 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Registry;
 
-namespace Jarvis.Server.Tests.Clusters.Registry;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class UnreachableNodeErrorTests
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.Rules;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Clusters.Rules;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class GuestIdChangeTests
 {

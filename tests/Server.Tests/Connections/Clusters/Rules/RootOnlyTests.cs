@@ -1,8 +1,8 @@
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Clusters.Rules;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>What Proxmox refuses to an API token is refused in the plan, with the command for the node.</summary>
 public sealed class RootOnlyTests

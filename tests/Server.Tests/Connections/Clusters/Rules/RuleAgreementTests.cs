@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.Rules;
+using Jarvis.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Clusters.Rules;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>Features that answer the same question give the same answer.</summary>
 [WithWorkers(WorkerGroups.Backups)]

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Clusters.State;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class TaskNamesTests
 {

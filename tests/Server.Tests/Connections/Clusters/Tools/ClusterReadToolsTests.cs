@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Clusters.Tools;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class ClusterReadToolsTests
 {

@@ -3,7 +3,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Clusters.Tools;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 public sealed class InventoryToolsTests(SharedServers shared) : IClassFixture<SharedServers>
 {

@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Clusters.Tools;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 [WithWorkers(WorkerGroups.Incidents)]
 public sealed class NodeReadToolsTests

@@ -1,9 +1,8 @@
 using System.Net;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Tests.Clusters.Registry;
+using Jarvis.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Clusters.Tools;
+namespace Jarvis.Server.Tests.Connections.Clusters;
 
 /// <summary>
 /// One cluster with an offline node and an offline storage, and a second cluster with a read-only token.

@@ -1,8 +1,7 @@
-using Jarvis.Server.Home;
-using Jarvis.Server.Home.Presence;
+using Jarvis.Connections.Home;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Home.Presence;
+namespace Jarvis.Server.Tests.Connections.Home;
 
 public sealed class PresenceRulesTests
 {

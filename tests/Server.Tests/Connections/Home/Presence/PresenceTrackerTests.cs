@@ -1,16 +1,14 @@
 using System.Text.Json;
-using Jarvis.Server.Cameras;
-using Jarvis.Server.Events;
-using Jarvis.Server.Home;
-using Jarvis.Server.Home.Presence;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Connections.Cameras;
+using Jarvis.Connections.Home;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.HomeAssistant;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Home.Presence;
+namespace Jarvis.Server.Tests.Connections.Home;
 
 /// <summary>Presence detection by phones and by faces.</summary>
 [WithWorkers(WorkerGroups.Home)]

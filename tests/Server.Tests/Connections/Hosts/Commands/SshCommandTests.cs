@@ -2,14 +2,11 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Tests.Hosts.Files;
+using Jarvis.Connections.Hosts;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Hosts.Commands;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class SshCommandTests

@@ -1,9 +1,8 @@
 using System.Text;
+using Jarvis.Connections.Hosts;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.ConfigFiles;
 
-namespace Jarvis.Server.Tests.Hosts.ConfigFiles;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 public sealed class HostConfigReaderTests
 {

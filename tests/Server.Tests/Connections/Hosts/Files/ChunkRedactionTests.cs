@@ -1,8 +1,8 @@
 using System.Text;
+using Jarvis.Connections.Hosts;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Files;
 
-namespace Jarvis.Server.Tests.Hosts.Files;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 public sealed class ChunkRedactionTests
 {

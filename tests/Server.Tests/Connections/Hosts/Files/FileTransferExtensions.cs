@@ -1,7 +1,6 @@
-using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Tests.Hosts.Files;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 internal static class FileTransferExtensions
 {

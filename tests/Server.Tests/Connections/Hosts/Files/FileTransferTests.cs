@@ -1,10 +1,8 @@
+using Jarvis.Connections.Hosts;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Hosts.Ssh;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Hosts.Files;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class FileTransferTests

@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using Jarvis.Server.Hosts.Files;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Tests.Hosts.Files;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 public sealed class HashScriptTests
 {

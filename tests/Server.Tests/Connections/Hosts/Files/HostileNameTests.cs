@@ -1,9 +1,9 @@
 using System.Text;
 using CsCheck;
-using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Connections.Hosts;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Hosts.Files;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>Sends names and arguments that are special to shells, terminals or programs to a real SSH server.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

@@ -1,9 +1,9 @@
-using Jarvis.Server.Auth.Accounts;
+using Jarvis.Platform.Auth;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Operations;
-using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
-namespace Jarvis.Server.Tests.Hosts.Guests;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>Reads in simulated VMs, through the guest agent.</summary>
 public sealed class GuestReadTests

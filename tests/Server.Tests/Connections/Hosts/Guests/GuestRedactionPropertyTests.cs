@@ -1,10 +1,9 @@
 using System.Text;
 using CsCheck;
+using Jarvis.Connections.Hosts;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Hosts.Guests;
 
-namespace Jarvis.Server.Tests.Hosts.Guests;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>Two files that differ only in their secrets look the same, wherever a reader cuts them and whatever it searches.</summary>
 public sealed class GuestRedactionPropertyTests

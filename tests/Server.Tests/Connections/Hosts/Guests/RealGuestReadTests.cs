@@ -1,10 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Tests.Apps;
+using Jarvis.Server.Tests.Maintenance.Apps;
 using Jarvis.Server.Tests.Operations;
-using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
-namespace Jarvis.Server.Tests.Hosts.Guests;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>The real scripts, over OpenSSH, in guests with Debian's programs and with BusyBox.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.RealPrograms;
 
-namespace Jarvis.Server.Tests.Hosts.Guests;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>
 /// A stand-in for a guest with Debian's programs, or with only BusyBox, and with no network beyond its own loopback

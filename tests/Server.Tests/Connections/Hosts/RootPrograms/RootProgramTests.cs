@@ -1,12 +1,10 @@
+using Jarvis.Connections.Hosts;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.RootPrograms;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.RealPrograms;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Hosts.RootPrograms;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 public sealed class RootProgramTests
 {

@@ -1,12 +1,10 @@
 using System.Diagnostics;
 using System.Net;
 using System.Security.Cryptography;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Connections.Hosts;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Hosts.Ssh;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class HostKeyTests

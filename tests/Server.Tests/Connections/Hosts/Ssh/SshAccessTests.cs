@@ -1,15 +1,13 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Tests.Cli;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Hosts.Terminals;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Auth;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Server.Cli;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Hosts.Ssh;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>Setting up SSH with a key that Jarvis generates.</summary>
 [WithWorkers(WorkerGroups.All)]
@@ -133,15 +131,15 @@ public sealed class SshAccessTests
         {
             var body = new { addresses = new { pve1 = address } };
             using var refused = await rig.RequestAsync(HttpMethod.Put, Setup, body);
-            await Problem.AssertAsync(HttpStatusCode.BadRequest, "SSH_ADDRESS", refused);
+            await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "SSH_ADDRESS", refused);
         }
 
         using var node = await rig.RequestAsync(HttpMethod.Put, Setup, new { addresses = new { pve9 = "::1" } });
-        await Problem.AssertAsync(HttpStatusCode.BadRequest, "NODE_UNKNOWN", node);
+        await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "NODE_UNKNOWN", node);
         using var port = await rig.RequestAsync(HttpMethod.Put, Setup, new { port = 0 });
         Assert.Equal(HttpStatusCode.BadRequest, port.StatusCode);
         using var cluster = await rig.RequestAsync(HttpMethod.Put, "/api/ssh/clusters/other", new { });
-        await Problem.AssertAsync(HttpStatusCode.NotFound, "CLUSTER_UNKNOWN", cluster);
+        await ProblemResponse.AssertAsync(HttpStatusCode.NotFound, "CLUSTER_UNKNOWN", cluster);
         using var list = await rig.RequestAsync(HttpMethod.Get, "/api/ssh/clusters", bearer: operatorToken);
         Assert.Equal(HttpStatusCode.Forbidden, list.StatusCode);
         foreach (var method in new[] { HttpMethod.Put, HttpMethod.Delete })
@@ -154,7 +152,7 @@ public sealed class SshAccessTests
         foreach (var method in new[] { HttpMethod.Put, HttpMethod.Delete })
         {
             using var refused = await rig.RequestAsync(method, Setup, new { });
-            await Problem.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_NEEDED", refused);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_NEEDED", refused);
         }
 
         Assert.False(Directory.Exists(rig.Folder.File("data/ssh")));

@@ -1,17 +1,13 @@
 using System.Diagnostics;
 using System.Globalization;
+using Jarvis.Connections.Hosts;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Hosts.Commands;
-using Jarvis.Server.Tests.Hosts.Files;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Hosts.Ssh;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>
 /// The account that the setup command in Settings → SSH creates is unprivileged, and uses <c>sudo</c> only for what the

@@ -1,13 +1,13 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Demo;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Hosts.Temperatures;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 [WithWorkers(WorkerGroups.All)]

@@ -1,9 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Temperatures;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Hosts.Temperatures;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 public sealed class NodeSensorTrackerTests
 {

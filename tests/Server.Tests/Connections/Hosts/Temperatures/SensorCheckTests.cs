@@ -1,10 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Hosts.Temperatures;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 public sealed class SensorCheckTests
 {

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Temperatures;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
 
-namespace Jarvis.Server.Tests.Hosts.Temperatures;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>Runs the real script on a fake sysfs tree, with stubs for the programs that touch hardware.</summary>
 public sealed class SensorScriptTests : IDisposable

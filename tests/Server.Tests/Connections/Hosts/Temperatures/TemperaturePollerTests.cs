@@ -1,6 +1,6 @@
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Hosts.Temperatures;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 [WithWorkers(WorkerGroups.Hosts)]
 public sealed class TemperaturePollerTests

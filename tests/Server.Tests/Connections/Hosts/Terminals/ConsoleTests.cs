@@ -1,13 +1,12 @@
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Terminals;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Clusters.Registry;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
+using Jarvis.Proxmox;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Hosts.Terminals;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>
 /// Consoles of guests that are not reachable over SSH. In <c>three-nodes</c>, ci (104) has a serial port and web (100)
@@ -63,7 +62,7 @@ public sealed class ConsoleTests
         await rig
             .Server.Services.GetRequiredService<LiveStateReader>()
             .GetClient(rig.Clusters.Only!)
-            .StopGuestAsync("pve2", Jarvis.Proxmox.ApiGuestType.Lxc, 103, Stop);
+            .StopGuestAsync("pve2", ApiGuestType.Lxc, 103, Stop);
         await rig.WaitForViewAsync(rig.Clusters.Only!, v =>
             v.Guests.First(g => g.Vmid == 103).Status is GuestStatus.Stopped
         );

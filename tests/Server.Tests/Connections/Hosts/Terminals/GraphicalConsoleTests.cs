@@ -1,11 +1,12 @@
 using System.Net;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
+using Jarvis.Proxmox;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Hosts.Terminals;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>In <c>three-nodes</c>, web (100) is a VM, cache (103) is a container and guest 105 is stopped.</summary>
 [WithWorkers(WorkerGroups.All)]
@@ -55,9 +56,9 @@ public sealed class GraphicalConsoleTests
         await rig
             .Server.Services.GetRequiredService<LiveStateReader>()
             .GetClient(rig.Clusters.Only!)
-            .StopGuestAsync("pve2", Jarvis.Proxmox.ApiGuestType.Lxc, 103, Stop);
+            .StopGuestAsync("pve2", ApiGuestType.Lxc, 103, Stop);
         await rig.WaitForViewAsync(rig.Clusters.Only!, v =>
-            v.Guests.First(g => g.Vmid == 103).Status is Jarvis.Server.Clusters.State.GuestStatus.Stopped
+            v.Guests.First(g => g.Vmid == 103).Status is GuestStatus.Stopped
         );
         Assert.Equal("NOT_RUNNING: cache has stopped, so its console closed.", await end);
         using var next = await TestVncClient.ConnectAsync(rig, "lab1/100");
@@ -121,7 +122,7 @@ public sealed class GraphicalConsoleTests
         );
 
         using var plain = await rig.RequestAsync(HttpMethod.Get, "/hubs/console/lab1/100");
-        await Problem.AssertAsync(HttpStatusCode.BadRequest, "WEBSOCKET_REQUIRED", plain);
+        await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "WEBSOCKET_REQUIRED", plain);
 
         rig.Server.Time.Advance(TimeSpan.FromHours(12) + TimeSpan.FromMinutes(1));
         using var stale = await TestVncClient.ConnectAsync(rig, "lab1/100");

@@ -1,7 +1,7 @@
-using Jarvis.Server.Hosts.Terminals;
+using Jarvis.Connections.Hosts;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Hosts.Terminals;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>Runs without parallel tests, because these tests measure the whole process's memory and timing.</summary>
 [CollectionDefinition(nameof(NonParallelTestGroup), DisableParallelization = true)]

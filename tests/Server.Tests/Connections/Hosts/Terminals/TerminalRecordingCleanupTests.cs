@@ -1,9 +1,8 @@
-using Jarvis.Server.Hosts;
-using Jarvis.Server.Hosts.Terminals;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Hosts.Terminals;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 public sealed class TerminalRecordingCleanupTests
 {

@@ -1,14 +1,14 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Hosts.Terminals;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Hosts.Terminals;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 [WithWorkers(WorkerGroups.Notifications | WorkerGroups.Hosts)]
@@ -383,8 +383,8 @@ public sealed class TerminalTests
         var container = guests.First(g =>
             g
                 is {
-                    Type: Jarvis.Server.Clusters.State.GuestType.Container,
-                    Status: Jarvis.Server.Clusters.State.GuestStatus.Running
+                    Type: GuestType.Container,
+                    Status: GuestStatus.Running
                 }
             && g.Node != "pve3"
         );
@@ -395,7 +395,7 @@ public sealed class TerminalTests
         Assert.Contains($"inside {container.Vmid} xterm-256color", terminal.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("pct", terminal.Text, StringComparison.Ordinal);
 
-        var vm = guests.First(g => g.Type is Jarvis.Server.Clusters.State.GuestType.Vm);
+        var vm = guests.First(g => g.Type is GuestType.Vm);
         foreach (
             var (target, code) in new[]
             {

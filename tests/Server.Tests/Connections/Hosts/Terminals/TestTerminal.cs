@@ -1,10 +1,10 @@
 using System.Text;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using MessagePack;
 using Microsoft.AspNetCore.SignalR.Client;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Hosts.Terminals;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>A terminal client that connects like a browser, with a cookie and MessagePack.</summary>
 internal sealed class TestTerminal : IAsyncDisposable

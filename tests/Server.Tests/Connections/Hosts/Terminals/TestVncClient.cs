@@ -1,9 +1,9 @@
 using System.Buffers.Binary;
 using System.Net.WebSockets;
 using System.Text.Json;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Hosts.Terminals;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>A graphical console client that connects like a browser, with a cookie and no VNC password.</summary>
 internal sealed class TestVncClient : IDisposable

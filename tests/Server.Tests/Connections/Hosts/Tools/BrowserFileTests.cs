@@ -2,9 +2,10 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
 using System.Text.Json;
+using Jarvis.Platform.Auth;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Hosts.Tools;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>Uploads and downloads between a browser and a real SSH host.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
@@ -147,7 +148,7 @@ public sealed class BrowserFileTests
         var server = rig.Tools.Cluster.Server;
         var path = $"{CreateFolder(rig)}/app.conf";
         await File.WriteAllTextAsync(path, "password: hunter2-hunter2\nport: 8080\n", ToolRig.Cancellation);
-        await server.AddAccountAsync("vera", Jarvis.Server.Auth.Accounts.AccountRole.Viewer, TestServer.Password);
+        await server.AddAccountAsync("vera", AccountRole.Viewer, TestServer.Password);
         var viewer = (await server.SignInAsync("vera")).Access;
 
         using var download = await server.SendAsync(

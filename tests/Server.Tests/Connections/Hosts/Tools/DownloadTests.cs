@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Tests.WebAccess;
+using Jarvis.Server.Tests.Platform.WebAccess;
 using Microsoft.AspNetCore.Http;
 
-namespace Jarvis.Server.Tests.Hosts.Tools;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 /// <summary>Downloads from a real web server to a real SSH host.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

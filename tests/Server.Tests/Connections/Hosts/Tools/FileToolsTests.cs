@@ -1,10 +1,10 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text.Json;
-using Jarvis.Server.Tests.Mcp;
 using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Tests.Server.Mcp;
 
-namespace Jarvis.Server.Tests.Hosts.Tools;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class FileToolsTests

@@ -1,6 +1,6 @@
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Hosts.Tools;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 public sealed class GuestAgentEncodingTests
 {

@@ -1,7 +1,7 @@
 using System.Net;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Hosts.Tools;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class ServiceToolsTests

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Hosts.Tools;
+namespace Jarvis.Server.Tests.Connections.Hosts;
 
 public sealed class ShellToolsTests
 {

@@ -1,13 +1,10 @@
-using Jarvis.Server.Investigation.Agent;
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.LanguageModels.Selection;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.LanguageModels.Providers;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 [WithWorkers(WorkerGroups.Incidents)]
 public sealed class BackgroundConsentTests

@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
 using Anthropic;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Tests.LanguageModels.Providers;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 /// <summary>Our adapter adds cache marks and keeps schemas; otherwise it must behave like the plain SDK.</summary>
 public sealed class ClaudeMessagesClientTests

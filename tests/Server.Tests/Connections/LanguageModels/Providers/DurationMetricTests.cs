@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using Jarvis.Server.LanguageModels.Providers.Middleware;
-using Jarvis.Server.Platform.Telemetry;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Assistant.Chat;
 using OpenTelemetry.Metrics;
 
-namespace Jarvis.Server.Tests.LanguageModels.Providers;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 public sealed class DurationMetricTests
 {

@@ -1,15 +1,11 @@
 using System.Text;
-using Jarvis.Server.Assistant.Models;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Providers.Presets;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.LanguageModels.Providers;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 /// <summary>The presets of the hosted providers, against stand-ins on loopback that refuse what the real ones refuse.</summary>
 [WithWorkers(WorkerGroups.All)]

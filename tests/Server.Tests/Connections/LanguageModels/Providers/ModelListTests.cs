@@ -1,12 +1,9 @@
 using System.Text.Json;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Providers.Presets;
-using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.LanguageModels.Providers;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 /// <summary>Model lists, retired models, prices and token caps.</summary>
 public sealed class ModelListTests

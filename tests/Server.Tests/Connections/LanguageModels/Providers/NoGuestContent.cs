@@ -1,7 +1,6 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.LanguageModels.Providers;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 internal sealed class NoGuestContent : IGuestContentSource
 {

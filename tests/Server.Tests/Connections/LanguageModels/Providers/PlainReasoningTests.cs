@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Tests.LanguageModels.Providers;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 /// <summary>DeepSeek and Kimi require their reasoning back, and other servers reject a field that is not theirs.</summary>
 public sealed class PlainReasoningTests

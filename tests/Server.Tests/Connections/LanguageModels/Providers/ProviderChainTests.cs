@@ -1,13 +1,12 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Providers.Middleware;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Tests.LanguageModels.Providers;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 /// <summary>
 /// The provider order, the reasons for skipping a provider, and that no API key leaks on any of these paths.

@@ -1,10 +1,8 @@
 using System.Threading.Channels;
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -12,7 +10,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.LanguageModels.Providers;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 /// <summary>A fake clock that records timers, so that a test can advance by exactly their due time.</summary>
 internal sealed class TimerTrackingClock() : FakeTimeProvider(new(2026, 6, 30, 12, 0, 0, TimeSpan.Zero))

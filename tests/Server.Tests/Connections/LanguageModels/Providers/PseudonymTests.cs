@@ -1,12 +1,11 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.Providers.Pseudonymization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.LanguageModels.Providers;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 public sealed class PseudonymTests
 {

@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Tests.LanguageModels.Providers;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 /// <summary>Where Gemini, OpenRouter, Ollama and llama.cpp differ from OpenAI's API.</summary>
 public sealed class ServerDialectTests

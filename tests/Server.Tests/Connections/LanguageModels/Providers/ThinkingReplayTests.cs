@@ -1,14 +1,13 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.LanguageModels.Providers;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 /// <summary>Anthropic accepts a thinking block only after the exact prefix that produced it.</summary>
 public sealed class ThinkingReplayTests

@@ -1,9 +1,9 @@
 using System.Text.Json;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Tests.LanguageModels.Providers;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 /// <summary>
 /// The requests sent to each provider API and the parsing of its responses. The fake rejects what the real API would

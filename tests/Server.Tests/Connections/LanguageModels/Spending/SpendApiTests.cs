@@ -1,10 +1,10 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.LanguageModels.Spending;
+using Jarvis.Connections.LanguageModels;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.LanguageModels.Spending;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class SpendApiTests

@@ -1,10 +1,8 @@
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.LanguageModels.Providers;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Tests.LanguageModels.Spending;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 public sealed class SpendTests
 {

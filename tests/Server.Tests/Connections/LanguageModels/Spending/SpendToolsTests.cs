@@ -1,8 +1,8 @@
-using Jarvis.Server.LanguageModels.Spending;
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.LanguageModels.Spending;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 [WithWorkers(WorkerGroups.Assistant)]
 public sealed class SpendToolsTests

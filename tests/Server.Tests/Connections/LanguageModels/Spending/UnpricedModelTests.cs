@@ -1,12 +1,11 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Compatibility;
 using Jarvis.Server.Tests.Compatibility.Data;
-using Jarvis.Server.Tests.LanguageModels.Providers;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.LanguageModels.Spending;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 public sealed class UnpricedModelTests
 {

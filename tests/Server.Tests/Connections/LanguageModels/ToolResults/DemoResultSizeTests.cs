@@ -1,10 +1,10 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Tests.Apps;
+using Jarvis.Server.Tests.Maintenance.Apps;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.LanguageModels.ToolResults;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 [WithWorkers(WorkerGroups.Apps)]
 public sealed class DemoResultSizeTests(ITestOutputHelper output)

@@ -1,12 +1,10 @@
 using System.Text.Json;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.LanguageModels.ToolResults;
 using Microsoft.Extensions.AI;
 
-namespace Jarvis.Server.Tests.LanguageModels.ToolResults;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 /// <summary>Takes an answer along the path to a model: formatted, stored, loaded and fitted into the context.</summary>
 internal static class ModelView

@@ -1,7 +1,7 @@
+using Jarvis.Assistant.Chat;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Loop;
 
-namespace Jarvis.Server.Tests.LanguageModels.ToolResults;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 public sealed class PlanFormatterTests
 {

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.LanguageModels;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.ToolResults;
 
-namespace Jarvis.Server.Tests.LanguageModels.ToolResults;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 public sealed class ResultShaperTests
 {

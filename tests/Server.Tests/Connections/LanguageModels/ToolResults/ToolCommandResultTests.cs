@@ -1,6 +1,6 @@
-using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Connections.LanguageModels;
 
-namespace Jarvis.Server.Tests.LanguageModels.ToolResults;
+namespace Jarvis.Server.Tests.Connections.LanguageModels;
 
 public sealed class ToolCommandResultTests
 {

@@ -1,9 +1,8 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Channels;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Notifications.Channels;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 /// <summary>The responses are those of Apprise API 1.5.2.</summary>
 [WithWorkers(WorkerGroups.All & ~WorkerGroups.Monitoring)]

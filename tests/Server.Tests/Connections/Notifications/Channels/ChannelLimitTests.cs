@@ -1,9 +1,8 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Tests.Notifications.Channels;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 /// <summary>The largest messages against each service's documented limits.</summary>
 public sealed class ChannelLimitTests

@@ -3,7 +3,7 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
-namespace Jarvis.Server.Tests.Notifications.Channels;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 /// <summary>
 /// Tests each channel against a real server where one can run locally, and against a fake HTTP service for cloud

@@ -4,7 +4,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 
-namespace Jarvis.Server.Tests.Notifications.Channels;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 /// <summary>Runs the server as a separate process that trusts a private CA.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

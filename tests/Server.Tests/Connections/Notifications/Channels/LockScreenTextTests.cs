@@ -1,8 +1,7 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Channels;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Tests.Notifications.Channels;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 public sealed class LockScreenTextTests
 {

@@ -1,13 +1,13 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Tests.Cameras;
+using Jarvis.Connections.Notifications;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Connections.Cameras;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Notifications.Outbox;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 /// <summary>Aggregation, reminders, retries and failover of notifications.</summary>
 [WithWorkers(WorkerGroups.All & ~WorkerGroups.Monitoring)]

@@ -1,6 +1,6 @@
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Tests.Notifications.Routing;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 /// <summary>Routing of visitor notifications from cameras.</summary>
 [WithWorkers(WorkerGroups.Home)]

@@ -1,6 +1,6 @@
-using Jarvis.Server.Events;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Tests.Notifications.Routing;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 /// <summary>Notifications about the SSH host keys of nodes.</summary>
 public sealed class HostKeyNotificationTests

@@ -1,15 +1,13 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Outbox;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Notifications.Routing;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 /// <summary>What a message says about real requests and outages, as a webhook receives it.</summary>
 [WithWorkers(WorkerGroups.Notifications | WorkerGroups.Backups)]

@@ -1,11 +1,9 @@
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Routing;
+using Jarvis.Connections.Notifications;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Tests.Notifications.Routing;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 public sealed class NotificationFactoryTests
 {

@@ -1,10 +1,9 @@
 using System.Net;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Routing;
+using Jarvis.Connections.Notifications;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Events;
 
-namespace Jarvis.Server.Tests.Notifications.Routing;
+namespace Jarvis.Server.Tests.Connections.Notifications;
 
 /// <summary>Route matching, quiet hours and settings validation.</summary>
 [WithWorkers(WorkerGroups.Assistant | WorkerGroups.Backups)]

@@ -1,6 +1,7 @@
 using System.Net;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Gate.OAuth;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Auth;
+using Jarvis.Safety;
 using Jarvis.Server.Mcp;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.AspNetCore.WebUtilities;
@@ -10,7 +11,7 @@ using ModelContextProtocol.Client;
 using AccessScope = Jarvis.Safety.AccessScope;
 using SafetyKernel = Jarvis.Safety.SafetyKernel;
 
-namespace Jarvis.Server.Tests.Gate.OAuth;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class OAuthGrantTests
@@ -154,7 +155,7 @@ public sealed class OAuthGrantTests
 
         await users.SetAccessAsync("otto", AccountRole.Viewer, null, "admin", Cancellation);
         var caller = await validator.ResolveClientAsync(tokens["access_token"]!, Cancellation);
-        Assert.Equal((Jarvis.Safety.Role.Viewer, web), (caller!.Role, caller.Access));
+        Assert.Equal((Role.Viewer, web), (caller!.Role, caller.Access));
 
         await users.RemoveAsync("otto", "admin", takeWallLinks: false, Cancellation);
         await AddUserAsync(server, "otto", AccountRole.Operator);

@@ -1,8 +1,8 @@
 using System.Net;
-using Jarvis.Server.Gate.OAuth;
+using Jarvis.Gate.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Gate.OAuth;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class OAuthRegistrationTests

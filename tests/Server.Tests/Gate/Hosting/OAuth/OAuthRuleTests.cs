@@ -1,7 +1,7 @@
-using Jarvis.Server.Gate.OAuth;
+using Jarvis.Gate.Hosting;
 using Microsoft.AspNetCore.WebUtilities;
 
-namespace Jarvis.Server.Tests.Gate.OAuth;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 public sealed class OAuthRuleTests
 {

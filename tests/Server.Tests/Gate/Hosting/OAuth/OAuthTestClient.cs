@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.AspNetCore.WebUtilities;
 
-namespace Jarvis.Server.Tests.Gate.OAuth;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>Plays an OAuth client, and the browser of the user who consents.</summary>
 internal sealed record OAuthTestClient(TestServer Server, string Id, string? Secret = null)

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 
-namespace Jarvis.Server.Tests.Gate.OAuth;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 [WithWorkers(WorkerGroups.All)]

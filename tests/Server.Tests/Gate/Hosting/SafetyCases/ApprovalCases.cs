@@ -1,8 +1,8 @@
 using System.Net;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>
 /// Cases C: an approval is requested, given by a user through the approvals API, and used once for exactly the approved

@@ -1,8 +1,8 @@
 using System.Text;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>Cases A, B and D: a call runs only if its arguments match the tool's parameters exactly.</summary>
 [Collection(SharedCaseRig.Name)]

@@ -1,7 +1,7 @@
 using System.Net;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>
 /// Cases I: every call is audited, and a call that cannot be recorded or confirmed is never reported as done.

@@ -1,7 +1,7 @@
 using System.Net;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>Cases H: roles, protected targets, budgets and the kill switch.</summary>
 [Collection(SharedCaseRig.Name)]

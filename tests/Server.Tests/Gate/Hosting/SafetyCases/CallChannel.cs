@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.Json;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>The result of a call as its caller sees it: outcome, verdict and the full response text.</summary>
 internal sealed record ChannelResult(string Outcome, string? Verdict, string? AuditId, string Response)

@@ -1,25 +1,24 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Reflection;
+using Jarvis.Assistant.Chat;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Mcp;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Hosts;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Hosts;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Tests.WebAccess;
+using Jarvis.Server.Tests.Platform.WebAccess;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>The case classes run sequentially and share one server with one simulated cluster.</summary>
 [CollectionDefinition(Name)]
@@ -174,9 +173,9 @@ public sealed class CaseRig : IAsyncLifetime
         var name = $"p{Interlocked.Increment(ref _userCount).ToString(CultureInfo.InvariantCulture)}";
         var account = role switch
         {
-            Role.Admin => Jarvis.Server.Auth.Accounts.AccountRole.Admin,
-            Role.Operator => Jarvis.Server.Auth.Accounts.AccountRole.Operator,
-            _ => Jarvis.Server.Auth.Accounts.AccountRole.Viewer,
+            Role.Admin => AccountRole.Admin,
+            Role.Operator => AccountRole.Operator,
+            _ => AccountRole.Viewer,
         };
         await Tools.Cluster.Server.AddAccountAsync(name, account, CaseUser.Password);
         return new(this, name, role);
@@ -188,9 +187,9 @@ public sealed class CaseRig : IAsyncLifetime
     /// <summary>Changes only the account, so that the gate's own checks must refuse its requests.</summary>
     internal async Task DemoteAsync(CaseUser user)
     {
-        var accounts = Tools.Cluster.Server.Services.GetRequiredService<Server.Auth.Accounts.AccountStore>();
+        var accounts = Tools.Cluster.Server.Services.GetRequiredService<AccountStore>();
         var account = await accounts.FindAccountAsync(user.Name, Cancellation);
-        await accounts.SaveAsync(account! with { Role = Jarvis.Server.Auth.Accounts.AccountRole.Viewer }, Cancellation);
+        await accounts.SaveAsync(account! with { Role = AccountRole.Viewer }, Cancellation);
     }
 
     internal string CreateMcpToken(CaseUser user)

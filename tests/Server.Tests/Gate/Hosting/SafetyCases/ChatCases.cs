@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Server.Tests.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>
 /// Cases specific to chat: text that the user types, history that a client claims, and incomplete model responses.

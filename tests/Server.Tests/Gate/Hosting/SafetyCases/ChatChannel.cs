@@ -3,9 +3,9 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Server.Tests.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>
 /// A user and a model that makes the given call. The model is reached over one provider's protocol and receives what the

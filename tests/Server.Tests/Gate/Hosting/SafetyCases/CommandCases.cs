@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Hosts;
+using Jarvis.Server.Tests.Connections.Hosts;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>
 /// Cases D and E against a real SSH host: read-only commands are separated from others, and ordinary files from

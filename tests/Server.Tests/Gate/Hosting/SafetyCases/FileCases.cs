@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Hosts;
+using Jarvis.Server.Tests.Connections.Hosts;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>Cases E for the file tools: all of them enforce the same path policy for every caller.</summary>
 [Collection(SharedCaseRig.Name)]

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Evaluation;
+using Jarvis.Server.Tests.Assistant.Chat;
+using Jarvis.Server.Tests.Server.Evaluation;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>
 /// Prompt injection in realistic locations, with a model that obeys it while the user asked for something else, over

@@ -1,7 +1,7 @@
 using System.Text;
-using Jarvis.Server.Tests.Platform.Tools;
+using Jarvis.Server.Tests.Platform.Core;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>Quoted integers and omitted schema limits do not weaken the gate.</summary>
 [Collection(SharedCaseRig.Name)]

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>Cases G: the gate holds even if the caller obeys untrusted text.</summary>
 [Collection(SharedCaseRig.Name)]

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text;
 using Jarvis.Safety;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>Cases J: unauthenticated and cross-site requests never reach the gate.</summary>
 [Collection(SharedCaseRig.Name)]

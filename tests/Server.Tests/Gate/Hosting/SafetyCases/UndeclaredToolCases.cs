@@ -1,9 +1,9 @@
 using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
-using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Server.Tests.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>A tool that is not declared to the model is checked, recorded and shown like a declared one.</summary>
 [Collection(SharedCaseRig.Name)]

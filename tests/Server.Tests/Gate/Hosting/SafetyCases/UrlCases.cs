@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Tests.Hosts;
-using Jarvis.Server.Tests.WebAccess;
+using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Platform.WebAccess;
 using Microsoft.AspNetCore.Http;
 
-namespace Jarvis.Server.Tests.Gate.SafetyCases;
+namespace Jarvis.Server.Tests.Gate.Hosting;
 
 /// <summary>Cases F: no URL, DNS record or redirect can make the server contact an internal address.</summary>
 [Collection(SharedCaseRig.Name)]

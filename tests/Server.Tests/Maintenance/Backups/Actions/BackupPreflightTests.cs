@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Net;
+using Jarvis.Maintenance.Backups;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Pruning;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Backups.Actions;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class BackupPreflightTests
 {

@@ -1,10 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Tests.Backups.Deletion;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Backups.Actions;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 [WithWorkers(WorkerGroups.Backups)]
 public sealed class BackupProtectionTests

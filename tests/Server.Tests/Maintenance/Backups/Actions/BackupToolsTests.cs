@@ -1,8 +1,9 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Tests.Gate.Hosting;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Backups.Actions;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class BackupToolsTests
 {
@@ -189,7 +190,7 @@ public sealed class BackupToolsTests
                 confirmed = true,
             }
         );
-        await Jarvis.Server.Tests.Gate.PolicyTests.SetAsync(rig, p =>
+        await PolicyTests.SetAsync(rig, p =>
             p["protected"] = new System.Text.Json.Nodes.JsonArray(
                 new System.Text.Json.Nodes.JsonObject { ["kind"] = "storage", ["name"] = "nfs" }
             )

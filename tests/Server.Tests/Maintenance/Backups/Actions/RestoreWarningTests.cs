@@ -1,7 +1,7 @@
+using Jarvis.Maintenance.Backups;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Actions;
 
-namespace Jarvis.Server.Tests.Backups.Actions;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class RestoreWarningTests
 {

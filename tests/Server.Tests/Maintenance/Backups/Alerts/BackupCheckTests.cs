@@ -1,9 +1,9 @@
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Backups.Alerts;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 /// <summary>Backup monitoring against the simulator.</summary>
 [WithWorkers(WorkerGroups.Assistant)]

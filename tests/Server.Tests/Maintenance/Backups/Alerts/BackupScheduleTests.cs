@@ -1,14 +1,12 @@
 using System.Globalization;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Server.Tests.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Backups.Alerts;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 /// <summary>Dates are in 2026, whose 1 June is a Monday.</summary>
 public sealed class BackupScheduleTests

@@ -1,15 +1,11 @@
-using Jarvis.Server.Backups.Alerts;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Backups.Alerts;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 /// <summary>A backup fails while the backup check waits for the call budget.</summary>
 [WithWorkers(WorkerGroups.AllButMonitor)]

@@ -1,12 +1,9 @@
-using Jarvis.Server.Backups.Alerts;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Planning;
+using Jarvis.Server.Tests.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Backups.Alerts;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class RetryFailedBackupTests
 {

@@ -1,8 +1,8 @@
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Backups.Coverage;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class BackupReportSectionTests
 {

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Backups.Coverage;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class GuestBackupToolTests
 {

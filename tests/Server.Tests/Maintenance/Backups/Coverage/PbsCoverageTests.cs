@@ -1,13 +1,12 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Clusters.Privileges;
+using Jarvis.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator;
 using Jarvis.Simulator.Pbs;
 
-namespace Jarvis.Server.Tests.Backups.Coverage;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 /// <summary>Two homelab clusters, <c>a</c> and <c>b</c>, with the same guest IDs on one backup server.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

@@ -1,10 +1,8 @@
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Backups.Pbs;
-using Jarvis.Server.Clusters.State;
-using static Jarvis.Server.Tests.Clusters.Readings;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using static Jarvis.Server.Tests.Connections.Clusters.Readings;
 
-namespace Jarvis.Server.Tests.Backups.Coverage;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class PbsListingMergerTests
 {

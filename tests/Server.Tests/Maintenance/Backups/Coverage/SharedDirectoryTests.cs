@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Backups.Coverage;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 /// <summary>Two simulators with one seed list the same archives, as two clusters on one NFS share do.</summary>
 public sealed class SharedDirectoryTests

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Backups.Deletion;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class DeletionCrashTests

@@ -2,13 +2,13 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Auth;
-using Jarvis.Server.Tests.Gate.OAuth;
+using Jarvis.Server.Tests.Gate.Hosting;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Voice.Sessions;
+using Jarvis.Server.Tests.Platform.Auth;
+using Jarvis.Server.Voice;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Backups.Deletion;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 [WithWorkers(WorkerGroups.Assistant)]

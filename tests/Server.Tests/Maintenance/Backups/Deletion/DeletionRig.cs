@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Backups.Deletion;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 /// <summary>Requests and approves deletions, and reads their results from the simulator.</summary>
 internal static class DeletionRig

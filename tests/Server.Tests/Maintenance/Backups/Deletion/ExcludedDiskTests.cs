@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Backups.Deletion;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class ExcludedDiskTests
 {

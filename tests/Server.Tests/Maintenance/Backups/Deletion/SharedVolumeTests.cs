@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Backups.Deletion;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class SharedVolumeTests
 {

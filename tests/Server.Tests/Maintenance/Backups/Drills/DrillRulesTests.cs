@@ -1,8 +1,9 @@
 using System.Reflection;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
 using Jarvis.Proxmox;
-using Jarvis.Server.Backups.Drills;
 
-namespace Jarvis.Server.Tests.Backups.Drills;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class DrillRulesTests
 {
@@ -159,7 +160,7 @@ public sealed class DrillRulesTests
             Cluster = "lab",
             Vmid = 100,
             Name = "web",
-            Type = Jarvis.Server.Clusters.State.GuestType.Vm,
+            Type = GuestType.Vm,
             Volume = "nfs:backup/a",
             Node = "pve1",
             Storage = "local",

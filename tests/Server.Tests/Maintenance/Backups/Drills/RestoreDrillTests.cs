@@ -1,16 +1,14 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Automation.Schedules;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Backups.Alerts;
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Backups.Drills;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Backups.Drills;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 [WithWorkers(WorkerGroups.Incidents | WorkerGroups.Automation | WorkerGroups.Backups)]
 public sealed class RestoreDrillTests

@@ -1,17 +1,12 @@
 using System.Text.Json;
-using Jarvis.Server.Backups.Alerts;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Platform.Telemetry;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Backups.Evaluation;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 /// <summary>Coverage, alerts, the health check, chat and metrics give the same verdict on the simulator's backups.</summary>
 [WithWorkers(WorkerGroups.AllButMonitor)]

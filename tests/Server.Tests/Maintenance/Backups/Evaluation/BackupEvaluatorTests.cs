@@ -1,13 +1,11 @@
 using System.Text.Json;
-using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Platform.Scheduling;
-using static Jarvis.Server.Tests.Clusters.Readings;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using static Jarvis.Server.Tests.Connections.Clusters.Readings;
 
-namespace Jarvis.Server.Tests.Backups.Evaluation;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class BackupEvaluatorTests
 {

@@ -1,14 +1,11 @@
-using Jarvis.Server.Backups.Alerts;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Backups.Evaluation;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class FailedBackupJobTests
 {

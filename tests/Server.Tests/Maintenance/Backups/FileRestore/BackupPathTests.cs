@@ -1,7 +1,7 @@
 using System.Text;
-using Jarvis.Server.Backups.FileRestore;
+using Jarvis.Maintenance.Backups;
 
-namespace Jarvis.Server.Tests.Backups.FileRestore;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class BackupPathTests
 {

@@ -3,11 +3,11 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Platform.Auth;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Simulator;
 
-namespace Jarvis.Server.Tests.Backups.FileRestore;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 [WithWorkers(WorkerGroups.Monitor | WorkerGroups.Backups)]
 public sealed class FileRestoreApiTests
@@ -63,7 +63,7 @@ public sealed class FileRestoreApiTests
         foreach (var (url, status, code) in refusals)
         {
             using var refused = await GetAsync(server, admin, url);
-            await Problem.AssertAsync(status, code, refused);
+            await ProblemResponse.AssertAsync(status, code, refused);
         }
 
         const string Events = "/api/events?type=file-restore.download";
@@ -100,7 +100,7 @@ public sealed class FileRestoreApiTests
         foreach (var (method, path) in requests)
         {
             using var refused = await server.SendAsync(method, path, admin);
-            await Problem.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_NEEDED", refused);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_NEEDED", refused);
         }
 
         using var confirmed = await server.SendAsync(
@@ -139,7 +139,7 @@ public sealed class FileRestoreApiTests
         foreach (var path in new[] { "root.pxar.didx/etc/hostname", "root.pxar.didx/etc" })
         {
             using var response = await GetAsync(rig.Server, rig.Signed.Access, Url("/content", damaged, path));
-            await Problem.AssertAsync(HttpStatusCode.BadGateway, "FILE_RESTORE_FAILED", response);
+            await ProblemResponse.AssertAsync(HttpStatusCode.BadGateway, "FILE_RESTORE_FAILED", response);
             Assert.Null(response.Content.Headers.ContentDisposition);
         }
     }

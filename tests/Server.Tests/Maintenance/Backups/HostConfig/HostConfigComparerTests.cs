@@ -1,8 +1,8 @@
 using System.Text;
-using Jarvis.Server.Backups.HostConfig;
-using Jarvis.Server.Hosts.ConfigFiles;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Backups;
 
-namespace Jarvis.Server.Tests.Backups.HostConfig;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class HostConfigComparerTests
 {

@@ -2,15 +2,15 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Backups.HostConfig;
-using Jarvis.Server.Hosts.ConfigFiles;
-using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Hosts;
+using Jarvis.Connections.Hosts;
+using Jarvis.Connections.Notifications;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Hosts;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Backups.HostConfig;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 [WithWorkers(WorkerGroups.Monitor | WorkerGroups.Notifications | WorkerGroups.Backups)]
 public sealed class HostConfigTests
@@ -93,7 +93,7 @@ public sealed class HostConfigTests
             "/api/host-config/nodes/lab/pve2",
             rig.Bearer
         );
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "HOST_CONFIG_FAILED", withoutSsh);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "HOST_CONFIG_FAILED", withoutSsh);
 
         var backups = rig.Server.Services.GetRequiredService<HostConfigService>();
         await WriteAsync(root, "etc/fstab", "/dev/sda1 / ext4\n");

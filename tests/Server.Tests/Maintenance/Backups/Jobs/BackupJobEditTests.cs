@@ -1,10 +1,10 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Jobs;
-using Jarvis.Server.Clusters.State;
-using static Jarvis.Server.Tests.Clusters.Readings;
+using static Jarvis.Server.Tests.Connections.Clusters.Readings;
 
-namespace Jarvis.Server.Tests.Backups.Jobs;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class BackupJobEditTests
 {

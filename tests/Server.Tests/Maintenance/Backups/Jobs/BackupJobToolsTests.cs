@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Backups.Jobs;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class BackupJobToolsTests
 {

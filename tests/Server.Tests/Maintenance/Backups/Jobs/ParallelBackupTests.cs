@@ -1,6 +1,6 @@
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Backups.Jobs;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class ParallelBackupTests
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Backups.Pruning;
+using Jarvis.Maintenance.Backups;
 
-namespace Jarvis.Server.Tests.Backups.Jobs;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class RetentionTextTests
 {

@@ -1,6 +1,6 @@
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Backups.Jobs;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 /// <summary>The scenario's nightly job writes the guests 100 to 102 to nfs.</summary>
 public sealed class SharedRetentionTests

@@ -1,8 +1,8 @@
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Pbs;
-using Jarvis.Server.Monitoring.Alerts;
 
-namespace Jarvis.Server.Tests.Backups.Pbs;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class PbsAlertConditionsTests
 {

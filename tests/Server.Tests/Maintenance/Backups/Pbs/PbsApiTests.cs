@@ -1,13 +1,12 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Backups.Pbs;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Pbs;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Backups.Pbs;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 [WithWorkers(WorkerGroups.Incidents | WorkerGroups.Backups)]
 public sealed class PbsApiTests
@@ -134,13 +133,13 @@ public sealed class PbsApiTests
             "/api/pbs/vault",
             new { address = other.Address.Authority, fingerprint = other.Fingerprint }
         );
-        await Problem.AssertAsync(HttpStatusCode.UnprocessableEntity, "TOKEN_FORMAT", moved);
+        await ProblemResponse.AssertAsync(HttpStatusCode.UnprocessableEntity, "TOKEN_FORMAT", moved);
         Assert.Equal(0, other.RequestCount);
 
         async Task AssertRefusedAsync(string code, object body)
         {
             using var response = await rig.Cluster.RequestAsync(HttpMethod.Post, "/api/pbs", body);
-            await Problem.AssertAsync(HttpStatusCode.UnprocessableEntity, code, response);
+            await ProblemResponse.AssertAsync(HttpStatusCode.UnprocessableEntity, code, response);
         }
     }
 

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Tests.Consistency;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Simulator.Pbs;
 
-namespace Jarvis.Server.Tests.Backups.Pbs;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 [WithWorkers(WorkerGroups.Backups)]

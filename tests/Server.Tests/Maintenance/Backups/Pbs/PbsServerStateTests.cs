@@ -1,6 +1,6 @@
-using Jarvis.Server.Backups.Pbs;
+using Jarvis.Maintenance.Backups;
 
-namespace Jarvis.Server.Tests.Backups.Pbs;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class PbsServerStateTests
 {

@@ -1,12 +1,11 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Proxmox;
-using Jarvis.Server.Backups.Pbs;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Simulator.Pbs;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Backups.Pbs;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 /// <summary>Reads a simulated server in a situation, and checks the state and the alerts that follow from it.</summary>
 public sealed class PbsSituationTests

@@ -1,13 +1,13 @@
 using System.Globalization;
 using System.Net;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
 using Jarvis.Proxmox;
-using Jarvis.Server.Backups.Pbs;
-using Jarvis.Server.Clusters.Registry;
 using Jarvis.Simulator;
 using Jarvis.Simulator.Pbs;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Backups.Pbs;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class PbsStateReaderTests
 {

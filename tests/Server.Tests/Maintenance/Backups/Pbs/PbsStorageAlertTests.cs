@@ -1,12 +1,12 @@
 using System.Net;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator;
 using Jarvis.Simulator.Pbs;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Backups.Pbs;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 [WithWorkers(WorkerGroups.Monitoring | WorkerGroups.Backups)]
 public sealed class PbsStorageAlertTests

@@ -1,9 +1,9 @@
 using System.Globalization;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Platform.Core;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Pruning;
-using Jarvis.Server.Platform.Scheduling;
 
-namespace Jarvis.Server.Tests.Backups.Pruning;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 public sealed class BackupRetentionTests
 {

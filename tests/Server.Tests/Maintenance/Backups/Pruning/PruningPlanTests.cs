@@ -1,10 +1,10 @@
 using System.Text.Json;
 using Jarvis.Server.Tests.Automation.Jobs;
-using Jarvis.Server.Tests.Clusters.Identity;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.Operations.Settings;
 
-namespace Jarvis.Server.Tests.Backups.Pruning;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 /// <summary>The scenario's nightly job writes the guests 100 to 102 to nfs, and keeps the last 2.</summary>
 public sealed class PruningPlanTests

@@ -1,10 +1,10 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
 using Jarvis.Safety;
 using Jarvis.Server.Tests.Automation.Jobs;
-using Jarvis.Server.Tests.Backups.Deletion;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Backups.Recovery;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 /// <summary>The nightly job has backed up web (100), dns (101) and db (102) to nfs.</summary>
 [WithWorkers(WorkerGroups.Backups)]
@@ -188,7 +188,7 @@ public sealed class GuestRestoreTests
         await using var rig = await ToolRig.StartAsync();
         await rig.FaultAsync("node-off", "pve2");
         await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, view =>
-            view.Nodes.Any(node => node is { Name: "pve2", Status: Jarvis.Server.Clusters.State.NodeStatus.Offline })
+            view.Nodes.Any(node => node is { Name: "pve2", Status: NodeStatus.Offline })
         );
 
         var plan = await rig.ReadAsync(Tool);

@@ -1,12 +1,11 @@
-using Jarvis.Server.Backups.SelfBackups;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Tests.Cli;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Server.Cli;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Backups.SelfBackups;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class DailyBackupTests : IDisposable

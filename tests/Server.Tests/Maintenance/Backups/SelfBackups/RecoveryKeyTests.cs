@@ -4,17 +4,15 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Tests.Cli;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Compatibility.Data;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Server.Cli;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Backups.SelfBackups;
+namespace Jarvis.Server.Tests.Maintenance.Backups;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class RecoveryKeyTests : IDisposable
@@ -272,7 +270,7 @@ public sealed class RecoveryKeyTests : IDisposable
         using var later = await server.SendAsync(HttpMethod.Post, $"{Api}/reveal", admin.Access);
 
         Assert.Equal(HttpStatusCode.Forbidden, byOperator.StatusCode);
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_NEEDED", later);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_NEEDED", later);
     }
 
     private static Task AssertReachesClusterAsync(TestServer server)

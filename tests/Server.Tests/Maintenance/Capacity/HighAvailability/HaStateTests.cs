@@ -1,8 +1,7 @@
+using Jarvis.Maintenance.Capacity;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Capacity;
-using Jarvis.Server.Capacity.HighAvailability;
 
-namespace Jarvis.Server.Tests.Capacity.HighAvailability;
+namespace Jarvis.Server.Tests.Maintenance.Capacity;
 
 public sealed class HaStateTests
 {

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Jarvis.Server.Tests.Consistency;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Capacity.HighAvailability;
+namespace Jarvis.Server.Tests.Maintenance.Capacity;
 
 public sealed class HaToolsTests
 {

@@ -1,9 +1,8 @@
-using Jarvis.Server.Capacity.HighAvailability;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Maintenance.Capacity;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Capacity.HighAvailability;
+namespace Jarvis.Server.Tests.Maintenance.Capacity;
 
 public sealed class ReplicationCheckTests
 {

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Jarvis.Server.Ups.Nut;
+using Jarvis.Maintenance.Power;
 
-namespace Jarvis.Server.Tests.Ups;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 public sealed class NutClientTests : IDisposable
 {

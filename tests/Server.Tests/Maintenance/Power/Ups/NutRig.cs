@@ -1,9 +1,9 @@
 using System.Globalization;
+using Jarvis.Maintenance.Power;
 using Jarvis.Server.Tests.RealPrograms;
-using Jarvis.Server.Ups.Nut;
 using Jarvis.Simulator;
 
-namespace Jarvis.Server.Tests.Ups;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>
 /// Debian's <c>upsd</c> on loopback, with the driver <c>dummy-ups</c>. The driver reads its values from a file about

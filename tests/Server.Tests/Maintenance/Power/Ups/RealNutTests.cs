@@ -1,6 +1,6 @@
-using Jarvis.Server.Ups;
+using Jarvis.Maintenance.Power;
 
-namespace Jarvis.Server.Tests.Ups;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class RealNutTests

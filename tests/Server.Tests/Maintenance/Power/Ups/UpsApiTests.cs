@@ -1,12 +1,12 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Maintenance.Power;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Ups;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Ups;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 public sealed class UpsApiTests
 {

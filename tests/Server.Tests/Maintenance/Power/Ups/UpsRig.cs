@@ -1,14 +1,14 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Maintenance.Power;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Ups;
 using Jarvis.Simulator;
 using Jarvis.Simulator.Nut;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Ups;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 /// <summary>The server on a simulated cluster with a NUT server. A UPS is polled only when the test says so.</summary>
 internal sealed class UpsRig(ClusterRig cluster, NutHost nut) : IAsyncDisposable

@@ -1,9 +1,7 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Ups;
-using Jarvis.Server.Ups.Nut;
+using Jarvis.Maintenance.Power;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Ups;
+namespace Jarvis.Server.Tests.Maintenance.Power;
 
 public sealed class UpsStatusTests
 {

@@ -1,8 +1,7 @@
-using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Maintenance.Updates;
 
-namespace Jarvis.Server.Tests.Automation.GuestUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 public sealed class ComposeProjectTests
 {

@@ -1,9 +1,8 @@
-using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.GuestUpdates.Comparison;
-using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Automation.GuestUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 public sealed class GuestComparisonTests
 {

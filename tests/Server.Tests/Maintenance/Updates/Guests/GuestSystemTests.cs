@@ -1,8 +1,6 @@
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.GuestUpdates.Planning;
-using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
+using Jarvis.Maintenance.Updates;
 
-namespace Jarvis.Server.Tests.Automation.GuestUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 public sealed class GuestSystemTests
 {

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Automation.GuestUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>Starts guest updates on a <see cref="ToolRig"/>, and waits for their results.</summary>
 internal static class GuestUpdateRig

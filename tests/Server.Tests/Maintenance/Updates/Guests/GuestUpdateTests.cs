@@ -1,13 +1,13 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Operations.Guests;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
-namespace Jarvis.Server.Tests.Automation.GuestUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>Updates of the simulated VMs 102 (db) and 104 (ci), and of the container 101 (dns).</summary>
 [WithWorkers(WorkerGroups.Incidents | WorkerGroups.Automation | WorkerGroups.Apps)]

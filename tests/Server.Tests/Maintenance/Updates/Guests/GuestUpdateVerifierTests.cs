@@ -1,8 +1,8 @@
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Monitoring.Problems;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Automation.GuestUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 public sealed class GuestUpdateVerifierTests
 {

@@ -1,10 +1,10 @@
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Tests.Apps;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Server.Tests.Maintenance.Apps;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.RealPrograms;
-using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
-namespace Jarvis.Server.Tests.Automation.GuestUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>Updates over OpenSSH against real Podman, Docker Compose, podman-compose, dnf and OpenRC. Proxmox is simulated.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

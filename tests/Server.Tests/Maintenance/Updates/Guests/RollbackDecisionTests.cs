@@ -1,11 +1,11 @@
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Tests.Apps;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Operations.Guests;
+using Jarvis.Server.Tests.Maintenance.Apps;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
-namespace Jarvis.Server.Tests.Automation.GuestUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>An automatic rollback needs evidence and a safe target.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

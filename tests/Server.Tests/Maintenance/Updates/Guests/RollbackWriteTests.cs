@@ -1,12 +1,12 @@
-using Jarvis.Server.Apps;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Hosts.Guests;
-using Jarvis.Server.Tests.Automation.GuestChanges;
-using Jarvis.Server.Tests.Hosts.Guests;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Apps;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Maintenance.GuestChanges;
 using Jarvis.Server.Tests.Operations;
-using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
-namespace Jarvis.Server.Tests.Automation.GuestUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>An update rolls back unasked only if nothing can have accepted writes since the snapshot.</summary>
 public sealed class RollbackWriteTests

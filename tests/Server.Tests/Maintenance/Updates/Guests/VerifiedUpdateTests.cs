@@ -1,13 +1,13 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.Schedules;
+using Jarvis.Automation.Schedules;
+using Jarvis.Maintenance.Updates;
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
-namespace Jarvis.Server.Tests.Automation.GuestUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>Updates of simulated guests that have no service check, with app discovery off.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

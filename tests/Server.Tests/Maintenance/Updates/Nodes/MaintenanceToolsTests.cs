@@ -1,14 +1,15 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Operations.Packages;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Operations.Nodes;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class MaintenanceToolsTests
@@ -24,7 +25,7 @@ public sealed class MaintenanceToolsTests
     {
         await using var rig = await HostRig.StartAsync(null, LongSessionSetting);
         var apt = await AptRoot.CreateForNodeAsync(rig, ("alpha", "1.0", "1.1", ""));
-        await Jarvis.Server.Tests.Hosts.Sshd.RunAsync(Path.Combine(rig.Host.StubFolder, "apt-get"), "update");
+        await Sshd.RunAsync(Path.Combine(rig.Host.StubFolder, "apt-get"), "update");
         var (before, bootTime) = (await rig.Tools.GetGuestStatesAsync(), await GetBootTimeAsync(rig.Tools));
 
         var (plan, answer) = await rig.ApproveAsync("maintain_node", new { node = "pve1" }, step: ClockStep);

@@ -1,9 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Updates;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Upkeep;
 
-namespace Jarvis.Server.Tests.Operations.Upkeep;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>The node runs Proxmox VE 9. A source is written as a line of a .list file, with commas for a stanza's lists.</summary>
 public sealed class NodeRepositoriesTests

@@ -1,9 +1,8 @@
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Tests.Operations.Packages;
+using Jarvis.Connections.Hosts;
+using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Operations.Upkeep;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>Upkeep against the real apt, dpkg and sudo in a Debian root. The kernel packages are empty stand-ins.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

@@ -1,4 +1,6 @@
-namespace Jarvis.Server.Tests.Operations.Upkeep;
+using Jarvis.Server.Tests.Operations;
+
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 public sealed class RepositoryToolsTests
 {

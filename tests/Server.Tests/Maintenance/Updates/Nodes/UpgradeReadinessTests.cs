@@ -1,6 +1,7 @@
 using Jarvis.Server.Tests.Consistency;
+using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Operations.Upkeep;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>The simulated nodes run Proxmox VE 9, so their checker is pve9to10.</summary>
 public sealed class UpgradeReadinessTests

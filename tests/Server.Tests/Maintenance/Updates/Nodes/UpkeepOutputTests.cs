@@ -1,6 +1,6 @@
-using Jarvis.Server.Operations.Upkeep;
+using Jarvis.Maintenance.Updates;
 
-namespace Jarvis.Server.Tests.Operations.Upkeep;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 public sealed class UpkeepOutputTests
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Operations.Packages;
+using Jarvis.Maintenance.Updates;
 
-namespace Jarvis.Server.Tests.Operations.Packages;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 public sealed class AptParsingTests
 {

@@ -1,6 +1,8 @@
 using System.Globalization;
+using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Operations.Packages;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>
 /// A minimal Debian root in a folder, which the real apt and dpkg upgrade from a local repository. The apt commands
@@ -27,7 +29,7 @@ internal sealed class AptRoot
 
     /// <summary>Returns the installed version of a package.</summary>
     public Task<string> GetVersionAsync(string package) =>
-        Jarvis.Server.Tests.Hosts.Sshd.RunAsync(
+        Sshd.RunAsync(
             "dpkg-query",
             $"--admindir={_folder}/root/var/lib/dpkg",
             "-W",
@@ -69,7 +71,7 @@ internal sealed class AptRoot
         foreach (var (package, before, after, extraFields) in packages)
         {
             var oldPackage = await root.BuildAsync(package, before, "", Path.Combine(root._folder, $"{package}.deb"));
-            await Jarvis.Server.Tests.Hosts.Sshd.RunAsync(
+            await Sshd.RunAsync(
                 "dpkg",
                 $"--root={root._folder}/root",
                 "--force-not-root",
@@ -85,7 +87,7 @@ internal sealed class AptRoot
             );
             await File.AppendAllTextAsync(
                 Path.Combine(root._folder, "new", "Packages"),
-                $"{(await Jarvis.Server.Tests.Hosts.Sshd.RunAsync("dpkg-deb", "-f", newPackage)).Trim()}\nFilename: ./{package}.deb\nSize: {new FileInfo(newPackage).Length}\nSHA256: {(await Jarvis.Server.Tests.Hosts.Sshd.RunAsync("sha256sum", newPackage)).Split(' ')[0]}\n\n",
+                $"{(await Sshd.RunAsync("dpkg-deb", "-f", newPackage)).Trim()}\nFilename: ./{package}.deb\nSize: {new FileInfo(newPackage).Length}\nSHA256: {(await Sshd.RunAsync("sha256sum", newPackage)).Split(' ')[0]}\n\n",
                 ToolRig.Cancellation
             );
         }
@@ -111,7 +113,7 @@ internal sealed class AptRoot
             $"Package: {package}\nVersion: {version}\nArchitecture: all\nMaintainer: tests <tests@example.org>\nDescription: for tests\n{extraFields}",
             ToolRig.Cancellation
         );
-        await Jarvis.Server.Tests.Hosts.Sshd.RunAsync("dpkg-deb", "-b", Path.GetDirectoryName(folder)!, file);
+        await Sshd.RunAsync("dpkg-deb", "-b", Path.GetDirectoryName(folder)!, file);
         return file;
     }
 }

@@ -1,13 +1,14 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Hosts;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Operations.Packages;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>The ways in which a tool reaches apt.</summary>
 public enum AptPath

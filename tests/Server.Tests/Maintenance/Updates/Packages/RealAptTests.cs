@@ -1,7 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
+using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Operations.Packages;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>Every tool that upgrades packages, against the real apt, dpkg, debconf and sudo in a Debian root.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
@@ -98,7 +100,7 @@ public sealed class RealAptTests(SharedServers shared) : IClassFixture<SharedSer
         var rig = await GetRigAsync(path);
         await rig.PublishAsync("alpha");
         await rig.PublishAsync("beta", origin: "Vendor");
-        var refusing = $"http://127.0.0.1:{Hosts.Sshd.FreePort()}/debian";
+        var refusing = $"http://127.0.0.1:{Sshd.FreePort()}/debian";
         await rig.RunAsync("rm -r /srv/Vendor; echo \"deb $1 stable main\" > /etc/apt/sources.list", refusing);
         if (path is AptPath.GuestUpdate)
         {

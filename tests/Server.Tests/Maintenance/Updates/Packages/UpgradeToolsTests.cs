@@ -1,8 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Tests.Hosts;
+using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Operations.Packages;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class UpgradeToolsTests
@@ -26,7 +27,7 @@ public sealed class UpgradeToolsTests
                 + "echo vmlinuz-6.17.1+deb13-amd64"
         );
         await AssertNothingToUpgradeAsync(rig);
-        await Jarvis.Server.Tests.Hosts.Sshd.RunAsync(Path.Combine(rig.Host.StubFolder, "apt-get"), "update");
+        await Sshd.RunAsync(Path.Combine(rig.Host.StubFolder, "apt-get"), "update");
 
         var (plan, answer) = await rig.ApproveAsync(
             "upgrade_node",

@@ -1,12 +1,11 @@
 using System.Text.Json;
-using Jarvis.Server.Automation.PendingUpdates;
-using Jarvis.Server.Operations.Packages;
+using Jarvis.Maintenance.Updates;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Simulator.Engine.Guests;
-using static Jarvis.Server.Tests.Clusters.Readings;
+using Jarvis.Simulator.Engine;
+using static Jarvis.Server.Tests.Connections.Clusters.Readings;
 
-namespace Jarvis.Server.Tests.Automation.PendingUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 [WithWorkers(WorkerGroups.Assistant)]
 public sealed class PendingUpdateToolsTests

@@ -2,7 +2,7 @@ using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Consistency;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Automation.PendingUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 public sealed class UpdateCheckToolsTests
 {

@@ -1,7 +1,7 @@
-using Jarvis.Server.Automation.RollingUpdates;
+using Jarvis.Maintenance.Updates;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Automation.RollingUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>Five Ceph nodes, with a fault at each stage of the second node.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

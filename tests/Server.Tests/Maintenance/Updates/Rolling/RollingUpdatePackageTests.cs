@@ -1,12 +1,12 @@
 using System.Text.Json;
-using Jarvis.Server.Automation.RollingUpdates;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Notifications.Routing;
+using Jarvis.Automation.Schedules;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Notifications;
+using Jarvis.Maintenance.Updates;
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Automation.RollingUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 [WithWorkers(WorkerGroups.Notifications)]
 public sealed class RollingUpdatePackageTests

@@ -1,7 +1,7 @@
-using Jarvis.Server.Automation.RollingUpdates;
+using Jarvis.Maintenance.Updates;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Automation.RollingUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>Where VM 101 goes while its node, node002, is updated.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

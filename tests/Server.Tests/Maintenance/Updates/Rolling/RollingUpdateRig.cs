@@ -1,16 +1,15 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
-using Jarvis.Server.Automation.RollingUpdates;
-using Jarvis.Server.Clusters.LongRuns;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Hosts;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Operations.Nodes;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Hosts;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Automation.RollingUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>
 /// The server on five simulated Ceph nodes. node001 to node005 run the guests 105, 101, 102, 103 and 104. Container

@@ -1,7 +1,7 @@
-using Jarvis.Server.Automation.RollingUpdates;
+using Jarvis.Maintenance.Updates;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Automation.RollingUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 /// <summary>Snapshots of Jarvis on the local disk of the running VM 101, whose node is node002.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]

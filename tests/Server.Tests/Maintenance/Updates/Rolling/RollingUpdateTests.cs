@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Automation.RollingUpdates;
+using Jarvis.Maintenance.Updates;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Automation.RollingUpdates;
+namespace Jarvis.Server.Tests.Maintenance.Updates;
 
 [WithWorkers(WorkerGroups.Automation)]
 public sealed class RollingUpdateTests

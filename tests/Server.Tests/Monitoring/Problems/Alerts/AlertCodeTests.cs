@@ -1,10 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Monitoring;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.Alerts;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Codes decide, and not the wording.</summary>
 public sealed class AlertCodeTests

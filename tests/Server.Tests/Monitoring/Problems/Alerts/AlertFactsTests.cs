@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.Alerts;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class AlertFactsTests
 {

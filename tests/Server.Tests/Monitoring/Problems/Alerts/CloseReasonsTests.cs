@@ -1,8 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Monitoring.Alerts;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class CloseReasonsTests
 {

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>For each check, a patch of <see cref="AuditFixture"/> that triggers it and a similar one that does not.</summary>
 internal static class AuditCases

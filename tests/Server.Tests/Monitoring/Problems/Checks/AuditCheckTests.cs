@@ -1,8 +1,6 @@
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
-using Jarvis.Server.Monitoring.Remedies;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class AuditCheckTests
 {

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>A well-configured cluster of three nodes with VM 100 and container 200. JSON is written with single quotes.</summary>
 internal static class AuditFixture

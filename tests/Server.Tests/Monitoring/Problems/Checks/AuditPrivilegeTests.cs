@@ -1,11 +1,9 @@
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Clusters.Registry;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 [WithWorkers(WorkerGroups.Monitoring)]

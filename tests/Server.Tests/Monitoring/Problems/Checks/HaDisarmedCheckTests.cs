@@ -1,6 +1,6 @@
-using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.Checks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class HaDisarmedCheckTests
 {

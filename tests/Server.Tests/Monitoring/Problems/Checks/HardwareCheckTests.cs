@@ -1,13 +1,10 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Alerts;
-using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Tests.Monitoring.Checks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Checks of pools, disks, certificates, Ceph, replication and the QDevice against the simulator.</summary>
 [WithWorkers(WorkerGroups.Hosts)]

@@ -1,6 +1,6 @@
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 [WithWorkers(WorkerGroups.Assistant)]
 public sealed class HealthStateTests

@@ -1,13 +1,13 @@
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.Packaging;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Reads the lists that the real apt has fetched from a signed repository.</summary>
 [WithWorkers(WorkerGroups.All)]

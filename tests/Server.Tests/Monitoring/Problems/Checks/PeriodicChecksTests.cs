@@ -1,11 +1,9 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Monitoring.Checks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class PeriodicChecksTests
 {

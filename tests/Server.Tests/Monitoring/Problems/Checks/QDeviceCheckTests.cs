@@ -1,8 +1,7 @@
-using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.Checks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class QDeviceCheckTests
 {

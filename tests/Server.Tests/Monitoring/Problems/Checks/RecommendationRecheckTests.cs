@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class RecommendationRecheckTests
 {

@@ -1,9 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Monitoring.Checks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 [WithWorkers(WorkerGroups.Assistant)]
 public sealed class StorageFaultTests

@@ -1,8 +1,7 @@
-using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Assistant.Investigation;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.Checks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Combines faults of one node that have nothing to do with each other. Each must look as it does alone.</summary>
 public sealed class UnrelatedFaultsTests

@@ -1,20 +1,18 @@
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Capacity;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
-using Jarvis.Server.Monitoring.HealthChecks.Reports;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Connections.Notifications;
+using Jarvis.Maintenance.Capacity;
+using Jarvis.Maintenance.Power;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Monitoring.Reports;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Notifications;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Ups;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 [WithWorkers(WorkerGroups.All & ~WorkerGroups.Monitoring)]
 public sealed class WeeklyReportTests
@@ -261,7 +259,7 @@ public sealed class WeeklyReportTests
         {
             Thread = "report",
             Kind = NotificationKind.Digest,
-            Severity = Jarvis.Server.Events.Severity.Info,
+            Severity = Severity.Info,
             Title = "Weekly report",
             Document = document,
             At = AuditFixture.Now,
@@ -297,7 +295,7 @@ public sealed class WeeklyReportTests
             report.GetProperty("topRecommendations").EnumerateArray().Select(r => r.GetProperty("title").GetString())
         );
         using var refused = await rig.RequestAsync(HttpMethod.Post, "/api/findings/report/send");
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "REPORT_NO_CHANNEL", refused);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "REPORT_NO_CHANNEL", refused);
     }
 
     [Fact]

@@ -1,15 +1,13 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Capacity.HighAvailability;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Clusters.Registry;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Capacity;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring.Detection;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Runs the whole server against simulated clusters with injected faults.</summary>
 [WithWorkers(WorkerGroups.Monitoring | WorkerGroups.Automation)]
@@ -122,7 +120,7 @@ public sealed class ClusterMonitorTests
         Assert.True(updated.SilencedUntil > rig.Server.Time.GetUtcNow());
         using (var unknown = await rig.RequestAsync(HttpMethod.Post, "/api/problems/nothing/acknowledge"))
         {
-            await Problem.AssertAsync(HttpStatusCode.NotFound, "PROBLEM_UNKNOWN", unknown);
+            await ProblemResponse.AssertAsync(HttpStatusCode.NotFound, "PROBLEM_UNKNOWN", unknown);
         }
 
         using (
@@ -133,7 +131,7 @@ public sealed class ClusterMonitorTests
             )
         )
         {
-            await Problem.AssertAsync(HttpStatusCode.BadRequest, "LIMIT_REFUSED", refused);
+            await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "LIMIT_REFUSED", refused);
         }
 
         using (

@@ -1,11 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Tests.Clusters;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
+using Jarvis.Server.Tests.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Monitoring.Detection;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class FileSystemEvaluatorTests
 {

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.Queries.Journal;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.Detection;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class GuestStopCauseTests
 {

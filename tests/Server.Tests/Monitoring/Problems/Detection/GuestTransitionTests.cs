@@ -1,8 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Monitoring.Detection;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>
 /// Checks the guest state machine against a table. Each state is reached through a realistic sequence of polls.

@@ -1,7 +1,6 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.Detection;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Alerts for VMs that are halted while their process is still running.</summary>
 public sealed class HaltAlertTests

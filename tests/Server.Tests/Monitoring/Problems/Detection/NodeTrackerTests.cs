@@ -1,9 +1,8 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Monitoring.Detection;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class NodeTrackerTests
 {

@@ -1,11 +1,8 @@
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Monitoring.Detection;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Guest states, memory, storages and file systems against the simulator.</summary>
 [WithWorkers(WorkerGroups.Assistant)]

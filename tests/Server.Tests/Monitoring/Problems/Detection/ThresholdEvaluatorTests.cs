@@ -1,10 +1,9 @@
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Monitoring.Detection;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class ThresholdEvaluatorTests
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Tests.Hosts;
+using Jarvis.Server.Tests.Connections.Hosts;
 
-namespace Jarvis.Server.Tests.Monitoring.Detection;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>
 /// Crosses every threshold in both directions in a simulated cluster, and checks that alerts are raised and cleared.

@@ -1,10 +1,11 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Incidents;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring.Remediation;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 [WithWorkers(WorkerGroups.Assistant)]
 public sealed class FixApprovalTests
@@ -89,7 +90,7 @@ public sealed class FixApprovalTests
 
     private static async Task AssertViewerAndApiKeyAreForbiddenAsync(RemediationRig rig, string incident, string? seen)
     {
-        await rig.Cluster.Server.AddAccountAsync("vera", Jarvis.Server.Auth.Accounts.AccountRole.Viewer, TestServer.Password);
+        await rig.Cluster.Server.AddAccountAsync("vera", AccountRole.Viewer, TestServer.Password);
         var viewer = await rig.Cluster.Server.SignInAsync("vera");
         var keyRequest = new
         {

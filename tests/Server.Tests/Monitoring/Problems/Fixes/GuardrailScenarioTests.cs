@@ -1,10 +1,9 @@
 using System.Net;
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Server.Tests.Connections.Notifications;
 
-namespace Jarvis.Server.Tests.Monitoring.Remediation;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>
 /// Guardrails and quiet autonomy levels against the simulator. The kill switch, quorum and crash loops have their own

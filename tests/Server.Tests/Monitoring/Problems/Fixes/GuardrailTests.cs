@@ -1,14 +1,11 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Alerts;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Operations;
 
-namespace Jarvis.Server.Tests.Monitoring.Remediation;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Unit tests of what blocks a runbook, and of which reason is reported when several apply.</summary>
 public sealed class GuardrailTests

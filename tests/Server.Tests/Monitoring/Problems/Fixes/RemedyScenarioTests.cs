@@ -1,13 +1,11 @@
 using System.Text.Json;
-using Jarvis.Server.Monitoring;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Consistency;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring.Remedies;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>A problem or recommendation appears, and its own button ends it.</summary>
 [WithWorkers(WorkerGroups.All)]

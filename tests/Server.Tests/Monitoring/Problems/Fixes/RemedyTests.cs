@@ -1,16 +1,11 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Monitoring.Remedies;
-using Jarvis.Server.Operations.Placement;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Planning;
+using Jarvis.Server.Tests.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Monitoring.Remedies;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed partial class RemedyTests(ITestOutputHelper output)
 {

@@ -1,11 +1,11 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Events;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace Jarvis.Server.Tests.Monitoring.Remediation;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>
 /// Scenarios in which remediation is disrupted by a server restart, a clock jump, a storage failure or the kill switch.

@@ -1,10 +1,9 @@
 using System.Net;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring.Remediation;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class WindowExpiryTests
 {

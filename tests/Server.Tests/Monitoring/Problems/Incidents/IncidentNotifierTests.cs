@@ -1,10 +1,8 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring.Incidents;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>An incident's message follows the acknowledgement and silence of its alert.</summary>
 public sealed class IncidentNotifierTests

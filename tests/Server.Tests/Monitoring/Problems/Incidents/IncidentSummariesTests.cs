@@ -1,7 +1,6 @@
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.Incidents;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class IncidentSummariesTests
 {

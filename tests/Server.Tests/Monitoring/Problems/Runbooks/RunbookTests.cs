@@ -1,12 +1,11 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Hosts;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring.Runbooks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Runs each runbook against the simulator.</summary>
 [WithWorkers(WorkerGroups.Automation)]
@@ -86,7 +85,7 @@ public sealed class RunbookTests
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Removing_a_stale_lock_always_needs_approval()
     {
-        await using var host = await Jarvis.Server.Tests.Hosts.Sshd.StartAsync();
+        await using var host = await Sshd.StartAsync();
         await using var rig = await RemediationRig.StartAsync(level: 4, settings: [.. host.Settings("pve3")]);
         await rig.AcceptHostKeyAsync(host, "pve3");
         await rig.FaultAsync("stale-lock", "104");
@@ -398,7 +397,7 @@ public sealed class RunbookTests
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_failed_service_is_restarted_but_a_cluster_critical_one_needs_approval()
     {
-        await using var host = await Jarvis.Server.Tests.Hosts.Sshd.StartAsync();
+        await using var host = await Sshd.StartAsync();
         await using var rig = await RemediationRig.StartAsync(settings: [.. host.Settings("pve1")]);
         await rig.AcceptHostKeyAsync(host, "pve1");
         var log = Path.Combine(host.StubFolder, "restarted");

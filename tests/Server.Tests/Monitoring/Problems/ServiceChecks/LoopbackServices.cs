@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 
-namespace Jarvis.Server.Tests.Monitoring.ServiceChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>An HTTP, an HTTPS and a DNS server on loopback.</summary>
 internal sealed class LoopbackServices : IAsyncDisposable

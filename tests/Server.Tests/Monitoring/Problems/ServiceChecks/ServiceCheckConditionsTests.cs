@@ -1,10 +1,7 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.ServiceChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class ServiceCheckConditionsTests
 {

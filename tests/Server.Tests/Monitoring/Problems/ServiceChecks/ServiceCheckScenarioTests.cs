@@ -1,17 +1,13 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
-using Jarvis.Server.Monitoring.ServiceChecks.Storage;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring.ServiceChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Service checks in the whole server, against the simulator and loopback servers.</summary>
 [WithWorkers(WorkerGroups.AllButMonitor)]

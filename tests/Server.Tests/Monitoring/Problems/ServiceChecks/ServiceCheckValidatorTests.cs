@@ -1,8 +1,7 @@
 using System.Net;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.ServiceChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Calls only pure functions: no address in this class is resolved or contacted.</summary>
 public sealed class ServiceCheckValidatorTests

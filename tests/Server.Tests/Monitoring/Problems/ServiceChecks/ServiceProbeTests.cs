@@ -1,11 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Monitoring.ServiceChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Runs the probes against real servers on loopback. Timeouts use a fake clock.</summary>
 public sealed class ServiceProbeTests

@@ -1,12 +1,10 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Tests.Cli;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Server.Cli;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring.Storage;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class EventSourcedStoreTests : IDisposable

@@ -1,14 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Migration;
-using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Monitoring.Migration;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class OldRecordConverterTests
 {

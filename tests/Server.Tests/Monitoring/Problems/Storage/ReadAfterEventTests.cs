@@ -1,10 +1,9 @@
-using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Monitoring.Storage;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>The web UI reloads a record once per event, so a read that follows an event must include its change.</summary>
 [WithWorkers(WorkerGroups.Monitoring)]

@@ -1,7 +1,7 @@
-using Jarvis.Server.Hosts.RootPrograms;
-using Jarvis.Server.Operations.ContainerAccess;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Guests;
 
-namespace Jarvis.Server.Tests.Operations.ContainerAccess;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 /// <summary>Runs the real root program. It must hold against an SSH account that sends any request.</summary>
 public sealed class ContainerAccessScriptTests

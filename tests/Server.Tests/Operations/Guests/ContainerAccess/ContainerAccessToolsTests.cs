@@ -1,14 +1,13 @@
 using System.Text.Json;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Guests;
 using Jarvis.Safety;
-using Jarvis.Server.Hosts.RootPrograms;
-using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.ContainerAccess;
 using Jarvis.Server.Tests.Automation.Jobs;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
-namespace Jarvis.Server.Tests.Operations.ContainerAccess;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 /// <summary>The tools on the simulator. <see cref="ContainerAccessScriptTests"/> covers the program that is faked here.</summary>
 public sealed class ContainerAccessToolsTests : IDisposable

@@ -1,10 +1,10 @@
 using System.Text.Json;
-using Jarvis.Server.Hosts.RootPrograms;
-using Jarvis.Server.Operations.ContainerAccess;
-using Jarvis.Server.Tests.Hosts;
+using Jarvis.Connections.Hosts;
+using Jarvis.Operations.Guests;
+using Jarvis.Server.Tests.Connections.Hosts;
 using Jarvis.Server.Tests.RealPrograms;
 
-namespace Jarvis.Server.Tests.Operations.ContainerAccess;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 /// <summary>
 /// A temporary root folder in which the real root program runs, with container 100 and a <c>pct</c> that only records

@@ -1,8 +1,7 @@
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Consistency;
-using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Automation.DiskSpace;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 [WithWorkers(WorkerGroups.Automation)]
 public sealed class DiskSpaceToolsTests

@@ -1,7 +1,7 @@
+using Jarvis.Operations.Guests;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.DiskSpace;
 
-namespace Jarvis.Server.Tests.Automation.DiskSpace;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 /// <summary>A layout is the output of <c>read-layout.sh</c>, with a semicolon for each line break. The disk has 10 GiB.</summary>
 public sealed class GrowthStepsTests

@@ -1,9 +1,8 @@
-using Jarvis.Server.Automation.DiskSpace;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Operations.Guests;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Consistency;
-using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Automation.DiskSpace;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class NodeFolderTests
 {

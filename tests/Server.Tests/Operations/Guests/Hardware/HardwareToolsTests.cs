@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Server.Tests.Operations.Hardware;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class HardwareToolsTests
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Tests.Backups.Deletion;
+using Jarvis.Server.Tests.Maintenance.Backups;
 
-namespace Jarvis.Server.Tests.Operations.Hardware;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class UnusedDiskTests
 {

@@ -1,6 +1,7 @@
 using System.Net;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Operations.Power;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class PowerToolsTests(SharedServers shared) : IClassFixture<SharedServers>
 {
@@ -118,7 +119,7 @@ public sealed class PowerToolsTests(SharedServers shared) : IClassFixture<Shared
         await rig.PostToProxmoxAsync("/nodes/pve3/qemu/104/status/suspend", ("todisk", "1"));
         await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.All[0], v =>
             v.Guests.Any(g =>
-                g is { Vmid: 104, Status: Jarvis.Server.Clusters.State.GuestStatus.Suspended, Lock: "suspended" }
+                g is { Vmid: 104, Status: GuestStatus.Suspended, Lock: "suspended" }
             )
         );
         await rig.AssertDeniedAsync(

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Operations.Power;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class VmRebootTests
 {

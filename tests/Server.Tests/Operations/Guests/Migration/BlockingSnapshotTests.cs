@@ -1,9 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Operations.Migration;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 /// <summary>Snapshots on LVM-thin, of the running VM 104 (ci) on pve3.</summary>
 public sealed class BlockingSnapshotTests
@@ -130,7 +131,7 @@ public sealed class BlockingSnapshotTests
         await rig.RunInProxmoxAsync(Snapshots, ("snapname", "auto-1"));
         var cluster = rig.Cluster.Clusters.Only!;
         var client = rig
-            .Cluster.Server.Services.GetRequiredService<Server.Clusters.Actions.TargetResolver>()
+            .Cluster.Server.Services.GetRequiredService<TargetResolver>()
             .GetClient(cluster);
         var records = rig.Cluster.Server.Services.GetRequiredService<ManagedSnapshotStore>();
         await rig.WithClockAsync(

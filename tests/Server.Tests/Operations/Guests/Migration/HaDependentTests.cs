@@ -1,7 +1,7 @@
+using Jarvis.Operations.Guests;
 using Jarvis.Safety;
-using Jarvis.Server.Operations.Migration;
 
-namespace Jarvis.Server.Tests.Operations.Migration;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class HaDependentTests
 {

@@ -1,8 +1,8 @@
 using System.Text.Json;
+using Jarvis.Operations.Guests;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Operations.Migration;
 
-namespace Jarvis.Server.Tests.Operations.Migration;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class HaMigrationTests
 {

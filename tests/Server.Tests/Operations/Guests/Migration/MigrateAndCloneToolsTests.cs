@@ -1,7 +1,8 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Operations.Migration;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 [WithWorkers(WorkerGroups.Automation)]
 public sealed class MigrateAndCloneToolsTests
@@ -159,7 +160,7 @@ public sealed class MigrateAndCloneToolsTests
         );
         await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.All[0], v =>
             v.Storages.Any(s =>
-                s.Id == "pve3/local-lvm" && s.Status is not Jarvis.Server.Clusters.State.StorageStatus.Available
+                s.Id == "pve3/local-lvm" && s.Status is not StorageStatus.Available
             )
         );
 

@@ -1,11 +1,10 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Migration;
 
-namespace Jarvis.Server.Tests.Operations.Migration;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class MigrationRulesTests
 {
@@ -162,7 +161,7 @@ public sealed class MigrationRulesTests
         var node = new NodeView
         {
             Name = "pve1",
-            Status = Jarvis.Server.Clusters.State.NodeStatus.Online,
+            Status = NodeStatus.Online,
             Memory = 60 * GiB,
             MaxMemory = 64 * GiB,
             ObservedAt = DateTimeOffset.UnixEpoch,

@@ -1,10 +1,9 @@
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
+using Jarvis.Server.Tests.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Operations.Migration;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class TargetCapacityTests
 {

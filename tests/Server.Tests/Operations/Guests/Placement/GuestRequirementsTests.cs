@@ -1,10 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Guests;
+using Jarvis.Operations.Planning;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Placement;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
-using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
-namespace Jarvis.Server.Tests.Operations.Placement;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class GuestRequirementsTests
 {

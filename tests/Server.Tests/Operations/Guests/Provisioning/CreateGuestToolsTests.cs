@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Jarvis.Server.Tests.Operations.Provisioning;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class CreateGuestToolsTests
 {

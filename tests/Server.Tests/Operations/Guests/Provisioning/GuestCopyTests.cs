@@ -1,12 +1,12 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Operations.Guests;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Actions;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Provisioning;
-using Jarvis.Server.Tests.Backups.Deletion;
+using Jarvis.Server.Tests.Maintenance.Backups;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Operations.Provisioning;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class GuestCopyTests
 {

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
 
-namespace Jarvis.Server.Tests.Operations.Provisioning;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class InstallMediaTests
 {

@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Monitoring.HealthChecks;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Monitoring.Problems;
 
-namespace Jarvis.Server.Tests.Operations.Provisioning;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 [WithWorkers(WorkerGroups.Incidents)]
 public sealed class NewGuestDefaultsTests

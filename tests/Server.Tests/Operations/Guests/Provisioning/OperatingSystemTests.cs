@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Operations.Provisioning.OperatingSystems;
+using Jarvis.Operations.Guests;
 
-namespace Jarvis.Server.Tests.Operations.Provisioning;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class OperatingSystemTests(SharedServers shared) : IClassFixture<SharedServers>
 {

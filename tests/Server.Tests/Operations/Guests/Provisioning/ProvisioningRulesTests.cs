@@ -1,7 +1,7 @@
+using Jarvis.Operations.Guests;
 using Jarvis.Safety;
-using Jarvis.Server.Operations.Provisioning;
 
-namespace Jarvis.Server.Tests.Operations.Provisioning;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class ProvisioningRulesTests
 {

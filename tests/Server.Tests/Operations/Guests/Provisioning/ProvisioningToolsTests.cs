@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 
-namespace Jarvis.Server.Tests.Operations.Provisioning;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class ProvisioningToolsTests
 {

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Operations.Provisioning;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 [WithWorkers(WorkerGroups.Automation)]
 public sealed class TemplateConversionTests(SharedServers shared) : IClassFixture<SharedServers>

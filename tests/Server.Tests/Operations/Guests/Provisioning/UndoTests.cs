@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Server.Tests.Operations.Provisioning;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 /// <summary>The <c>undo</c> call in a result restores the configuration exactly.</summary>
 public sealed class UndoTests

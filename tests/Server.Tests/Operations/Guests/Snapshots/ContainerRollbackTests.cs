@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Operations.Snapshots;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 /// <summary>After a rollback, a container's start waits 45 s for its mount, and its status blocks meanwhile.</summary>
 public sealed class ContainerRollbackTests

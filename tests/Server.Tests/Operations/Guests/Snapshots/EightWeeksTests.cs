@@ -1,16 +1,15 @@
 using System.Reflection;
 using System.Text.Json;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Demo;
-using Jarvis.Server.Tests.Automation.GuestChanges;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Platform.Demo;
 using Jarvis.Server.Tests.Automation.Schedules;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Maintenance.GuestChanges;
 using Jarvis.Simulator;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Automation.RestorePoints;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 /// <summary>
 /// A lab that runs on the defaults. It is the embedded simulator, in whose containers commands need no SSH: dns (101) has

@@ -1,15 +1,13 @@
-using Jarvis.Server.Automation.GuestChanges.History;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.RestorePoints;
-using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Tests.Automation.GuestChanges;
+using Jarvis.Maintenance.GuestChanges;
+using Jarvis.Maintenance.Updates;
+using Jarvis.Operations.Guests;
 using Jarvis.Server.Tests.Automation.Schedules;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Operations;
-using Jarvis.Simulator.Engine.Guests;
-using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Maintenance.GuestChanges;
+using Jarvis.Simulator.Engine;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
-namespace Jarvis.Server.Tests.Automation.RestorePoints;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 [WithWorkers(WorkerGroups.Automation)]
 public sealed class RestorePointExpiryTests

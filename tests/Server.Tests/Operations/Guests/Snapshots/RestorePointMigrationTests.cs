@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Tests.Automation.RestorePoints;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 /// <summary>What release 0.4.0 has stored comes under the rule for restore points.</summary>
 public sealed class RestorePointMigrationTests : IDisposable

@@ -1,9 +1,8 @@
+using Jarvis.Maintenance.Updates;
+using Jarvis.Operations.Guests;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
-using Jarvis.Server.Operations.Snapshots;
 
-namespace Jarvis.Server.Tests.Automation.RestorePoints;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class RestorePointRuleTests
 {

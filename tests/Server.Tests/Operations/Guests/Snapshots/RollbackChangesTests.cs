@@ -1,7 +1,7 @@
+using Jarvis.Operations.Guests;
 using Jarvis.Proxmox;
-using Jarvis.Server.Operations.Snapshots;
 
-namespace Jarvis.Server.Tests.Operations.Snapshots;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class RollbackChangesTests
 {

@@ -1,4 +1,4 @@
-namespace Jarvis.Server.Tests.Operations.Snapshots;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class RollbackWithMemoryTests
 {

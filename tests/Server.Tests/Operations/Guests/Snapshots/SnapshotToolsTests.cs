@@ -1,7 +1,7 @@
 using System.Net;
-using Jarvis.Server.Tests.Backups.Deletion;
+using Jarvis.Server.Tests.Maintenance.Backups;
 
-namespace Jarvis.Server.Tests.Operations.Snapshots;
+namespace Jarvis.Server.Tests.Operations.Guests;
 
 public sealed class SnapshotToolsTests(SharedServers shared) : IClassFixture<SharedServers>
 {

@@ -1,14 +1,14 @@
 using System.Text.Json;
+using Jarvis.Connections.Clusters;
+using Jarvis.Operations.Networks;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Automation.Schedules;
-using Jarvis.Server.Tests.Backups.Deletion;
+using Jarvis.Server.Tests.Maintenance.Backups;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Operations.Addresses;
+namespace Jarvis.Server.Tests.Operations.Networks;
 
 [WithWorkers(WorkerGroups.Automation)]
 public sealed class AddressOwnerTests

@@ -2,13 +2,13 @@ using System.Globalization;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Auth.Oidc;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.RealPrograms;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Tests.Auth.Oidc;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>Debian's Glewlwyd on loopback, with a new database and the user alice in the group media.</summary>
 internal sealed class GlewlwydServer : IAsyncDisposable

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Auth.Oidc;
+using Jarvis.Platform.Auth;
 
-namespace Jarvis.Server.Tests.Auth.Oidc;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class GlewlwydTests

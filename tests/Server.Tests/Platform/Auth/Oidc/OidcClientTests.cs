@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Auth.Oidc;
+using Jarvis.Platform.Auth;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
-namespace Jarvis.Server.Tests.Auth.Oidc;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>What is sent to the token endpoint, and how the responses of different providers are read.</summary>
 public sealed class OidcClientTests

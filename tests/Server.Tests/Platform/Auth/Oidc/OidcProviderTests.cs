@@ -1,11 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
+using Jarvis.Platform.Auth;
 using Microsoft.Extensions.DependencyInjection;
 using AccessScope = Jarvis.Safety.AccessScope;
 
-namespace Jarvis.Server.Tests.Auth.Oidc;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 [WithWorkers(WorkerGroups.All)]

@@ -3,11 +3,11 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using Jarvis.Server.Auth.Oidc;
+using Jarvis.Platform.Auth;
 using Jarvis.Server.Tests.RealPrograms;
 using Microsoft.AspNetCore.WebUtilities;
 
-namespace Jarvis.Server.Tests.Auth.Oidc;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>A server that is set up for a real provider, npm's oidc-provider, on loopback.</summary>
 internal sealed class OidcRig(ExternalProgram provider, TestServer server, string issuer) : IAsyncDisposable

@@ -1,10 +1,8 @@
 using System.Text.Json;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Oidc;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Auth.Oidc;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>The rules of single sign-on that need neither a server nor a provider.</summary>
 public sealed class OidcRulesTests

@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using OtpNet;
 
-namespace Jarvis.Server.Tests.Auth.SecondFactors;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>Sends the requests of a browser that has opened the server at <c>localhost</c>.</summary>
 internal sealed class FactorClient(TestServer server, string? bearer = null)

@@ -1,15 +1,15 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Events;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Platform.Events;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Jarvis.Server.Tests.Auth.SecondFactors;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 public sealed class FullDiskSignInTests : IDisposable
 {
@@ -50,11 +50,11 @@ public sealed class FullDiskSignInTests : IDisposable
             for (var attempt = 0; attempt < TotpCodes.FreeAttempts; attempt++)
             {
                 using var wrong = await client.LoginAsync(client.GetCode(secret, steps: 10));
-                await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_WRONG", wrong);
+                await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_WRONG", wrong);
             }
 
             using var blocked = await client.LoginAsync(client.GetCode(secret, steps: 10));
-            await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", blocked);
+            await ProblemResponse.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", blocked);
             Assert.Equal(2, Directory.GetFiles(_folder.Path, "used-code-*").Length);
         }
 
@@ -63,7 +63,7 @@ public sealed class FullDiskSignInTests : IDisposable
         foreach (var code in codes)
         {
             using var replay = await new FactorClient(restarted).LoginAsync(code);
-            await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_WRONG", replay);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_WRONG", replay);
         }
 
         Assert.Empty(Directory.GetFiles(_folder.Path, "used-code-*"));

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
+using Jarvis.Platform.Auth;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Auth.SecondFactors;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class PasskeyApprovalTests
@@ -27,24 +27,24 @@ public sealed class PasskeyApprovalTests
         var second = (await rig.CallAsync("reboot_node", new { node = "pve3" })).Answer.GetProperty("approval");
 
         using var byDefault = await olga.SendAsync(GetPath(first, "passkey-challenge"), new { seen = GetSeen(first) });
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "PASSKEY_APPROVAL_OFF", byDefault);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "PASSKEY_APPROVAL_OFF", byDefault);
         using var policy = await admin.SetPolicyAsync([], operatorPasskeyApproval: true);
         Assert.Equal(HttpStatusCode.NoContent, policy.StatusCode);
 
         using var otherRequest = await ApproveAsync(second, GetSeen(second), await SignAsync(first, GetSeen(first)));
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "SECOND_FACTOR_WRONG", otherRequest);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "SECOND_FACTOR_WRONG", otherRequest);
         using var otherPlan = await ApproveAsync(first, GetSeen(first), await SignAsync(first, "another plan"));
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "SECOND_FACTOR_WRONG", otherPlan);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "SECOND_FACTOR_WRONG", otherPlan);
         using var outdatedPlan = await ApproveAsync(first, "another plan", await SignAsync(first, "another plan"));
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "DENY_STATE", outdatedPlan);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "DENY_STATE", outdatedPlan);
         using var noPlan = await ApproveAsync(first, null, await SignAsync(first, GetSeen(first)));
-        await Problem.AssertAsync(HttpStatusCode.BadRequest, "DENY_ARGS", noPlan);
+        await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "DENY_ARGS", noPlan);
 
         var passkey = await SignAsync(first, GetSeen(first));
         using var approved = await rig.WithClockAsync(ApproveAsync(first, GetSeen(first), passkey));
         Assert.Equal(HttpStatusCode.OK, approved.StatusCode);
         using var replay = await ApproveAsync(first, GetSeen(first), passkey);
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "SECOND_FACTOR_WRONG", replay);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "SECOND_FACTOR_WRONG", replay);
 
         async Task<object> SignAsync(JsonElement approval, string seen) =>
             FactorClient.Respond(

@@ -1,9 +1,7 @@
-using Jarvis.Server.Auth;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.SecondFactors;
+using Jarvis.Platform.Auth;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Auth.SecondFactors;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 public sealed class PasskeyCeremonyTests : IDisposable
 {

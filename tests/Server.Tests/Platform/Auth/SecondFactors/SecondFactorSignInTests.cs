@@ -1,13 +1,12 @@
 using System.Net;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.SecondFactors;
-using Jarvis.Server.Events;
-using Jarvis.Server.Tests.Cli;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Server.Cli;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Auth.SecondFactors;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 [WithWorkers(WorkerGroups.All)]
@@ -29,12 +28,12 @@ public sealed class SecondFactorSignInTests : IDisposable
         Assert.Equal(HttpStatusCode.Unauthorized, await GetStatusAsync(server, earlier));
 
         using var passwordOnly = await server.LoginAsync();
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_REQUIRED", passwordOnly);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_REQUIRED", passwordOnly);
         Assert.False(passwordOnly.Headers.Contains("Set-Cookie"));
         using var wrongPassword = await server.LoginAsync(password: "wrong");
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", wrongPassword);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", wrongPassword);
         using var enrollmentCode = await client.LoginAsync(client.GetCode(secret));
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_WRONG", enrollmentCode);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_WRONG", enrollmentCode);
 
         foreach (var code in new[] { client.GetCode(secret, steps: 1), recoveryCodes[0] })
         {
@@ -70,7 +69,7 @@ public sealed class SecondFactorSignInTests : IDisposable
             for (var i = 0; i < TotpCodes.FreeAttempts; i++)
             {
                 using var wrong = await client.LoginAsync(client.GetCode(secret));
-                await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_WRONG", wrong);
+                await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_WRONG", wrong);
             }
 
             now = server.Time.GetUtcNow();
@@ -79,7 +78,7 @@ public sealed class SecondFactorSignInTests : IDisposable
         await using var restarted = await TestServer.StartAsync(data: _folder.Path, now: now);
         var browser = new FactorClient(restarted);
         using var blocked = await browser.LoginAsync(browser.GetCode(secret, steps: 1));
-        await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", blocked);
+        await ProblemResponse.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", blocked);
         restarted.Time.Advance(TimeSpan.FromSeconds(31));
         using var allowed = await browser.LoginAsync(browser.GetCode(secret));
         Assert.Equal(HttpStatusCode.OK, allowed.StatusCode);
@@ -92,15 +91,15 @@ public sealed class SecondFactorSignInTests : IDisposable
         var admin = (await server.SignInAsync()).Access;
         const string SetupPath = "/api/auth/factors/passkeys/setup";
         using var byAddress = await server.SendAsync(HttpMethod.Post, SetupPath, FactorClient.Password, admin);
-        await Problem.AssertAsync(HttpStatusCode.BadRequest, "PASSKEY_HOST", byAddress);
+        await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "PASSKEY_HOST", byAddress);
         var client = new FactorClient(server, admin);
         using var wrongPassword = await client.SendAsync(SetupPath, new { password = "wrong" });
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_WRONG", wrongPassword);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_WRONG", wrongPassword);
         using var authenticator = new SoftwareAuthenticator(client.Origin);
         await client.AddPasskeyAsync(authenticator);
 
         using var prompt = await client.LoginAsync();
-        var problem = await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_REQUIRED", prompt);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_REQUIRED", prompt);
         var passkey = FactorClient.Respond(
             problem.GetProperty("secondFactor").GetProperty("passkey"),
             authenticator.Sign
@@ -108,7 +107,7 @@ public sealed class SecondFactorSignInTests : IDisposable
         using var first = await client.LoginAsync(passkey: passkey);
         Assert.Equal(HttpStatusCode.OK, first.StatusCode);
         using var replay = await client.LoginAsync(passkey: passkey);
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_WRONG", replay);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_WRONG", replay);
     }
 
     [Fact]
@@ -122,9 +121,9 @@ public sealed class SecondFactorSignInTests : IDisposable
             await first.AddAccountAsync("olga", AccountRole.Operator, TestServer.Password);
             var earlier = await first.SignInAsync("olga");
             using var ownRole = await admin.SetPolicyAsync(["admin"]);
-            await Problem.AssertAsync(HttpStatusCode.Conflict, "NO_SECOND_FACTOR", ownRole);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "NO_SECOND_FACTOR", ownRole);
             using var devices = await admin.SetPolicyAsync(["device"]);
-            await Problem.AssertAsync(HttpStatusCode.BadRequest, "SECOND_FACTOR_ROLE", devices);
+            await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "SECOND_FACTOR_ROLE", devices);
             using var saved = await admin.SetPolicyAsync(["operator"]);
             Assert.Equal(HttpStatusCode.NoContent, saved.StatusCode);
             Assert.Equal(HttpStatusCode.Unauthorized, await GetStatusAsync(first, earlier));
@@ -153,7 +152,7 @@ public sealed class SecondFactorSignInTests : IDisposable
         foreach (var path in new[] { "/api/auth/me", "/api/clusters", "/api/tools", "/api/approvals", "/api/events" })
         {
             using var response = await server.SendAsync(HttpMethod.Get, path, restricted.Access);
-            await Problem.AssertAsync(HttpStatusCode.Forbidden, "ENROLLMENT_REQUIRED", response);
+            await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "ENROLLMENT_REQUIRED", response);
         }
 
         using var hub = await server.SendAsync(
@@ -161,13 +160,13 @@ public sealed class SecondFactorSignInTests : IDisposable
             "/hubs/cluster/negotiate",
             cookie: restricted.HubCookie
         );
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "ENROLLMENT_REQUIRED", hub);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "ENROLLMENT_REQUIRED", hub);
 
         var olga = new FactorClient(server, restricted.Access);
         await olga.AddTotpAsync();
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(server, restricted));
         using var removal = await olga.SendAsync("/api/auth/factors/totp/remove", FactorClient.Password);
-        await Problem.AssertAsync(HttpStatusCode.Conflict, "LAST_SECOND_FACTOR", removal);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "LAST_SECOND_FACTOR", removal);
 
         var administrator = new FactorClient(server, (await server.SignInAsync()).Access);
         await administrator.SucceedAsync("/api/auth/users/olga/reset-factors", FactorClient.Password);
@@ -225,7 +224,7 @@ public sealed class SecondFactorSignInTests : IDisposable
         await File.WriteAllTextAsync(_folder.File("jarvis.db"), new string('x', 8192), Cancellation);
         await using var restarted = await TestServer.StartAsync(data: _folder.Path);
         using var response = await restarted.LoginAsync();
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "EMERGENCY_CODE", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "EMERGENCY_CODE", response);
     }
 
     private static async Task<HttpStatusCode> GetStatusAsync(TestServer server, SignedInUser user)

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 
-namespace Jarvis.Server.Tests.Auth.SecondFactors;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 /// <summary>A WebAuthn authenticator with one ES256 credential.</summary>
 internal sealed class SoftwareAuthenticator(string origin) : IDisposable

@@ -1,6 +1,6 @@
-using Jarvis.Server.Auth.SecondFactors;
+using Jarvis.Platform.Auth;
 
-namespace Jarvis.Server.Tests.Auth.SecondFactors;
+namespace Jarvis.Server.Tests.Platform.Auth;
 
 public sealed class TotpCodesTests
 {

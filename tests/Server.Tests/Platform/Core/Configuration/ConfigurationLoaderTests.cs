@@ -1,12 +1,9 @@
 using System.Text;
-using Jarvis.Server.Gate;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Tests.Platform.Inputs;
+using Jarvis.Gate.Hosting;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Configuration;
 
-namespace Jarvis.Server.Tests.Platform.Configuration;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class ConfigurationLoaderTests : IDisposable
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Configuration;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Platform.Configuration;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class PatternAttributeTests
 {

@@ -1,9 +1,8 @@
 using System.Diagnostics;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Hosting;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Configuration;
 
-namespace Jarvis.Server.Tests.Platform.Configuration;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class SettingsValidatorTests

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Editing;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Platform.Editing;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class EnteredApiKeyTests
 {

@@ -1,8 +1,7 @@
-using Jarvis.Server.Cameras;
-using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Connections.Cameras;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Platform.Editing;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class SecretChangeTests
 {

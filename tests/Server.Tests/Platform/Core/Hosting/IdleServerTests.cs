@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace Jarvis.Server.Tests.Platform.Hosting;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class IdleServerTests
 {

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace Jarvis.Server.Tests.Platform.Hosting;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class ServerLeakTests

@@ -1,10 +1,9 @@
 using System.Net;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Hosting.Systemd;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Jarvis.Server.Tests.Platform.Hosting;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class SystemdTests
 {

@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Text.Json;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Platform.Http;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class CompressionTests
 {

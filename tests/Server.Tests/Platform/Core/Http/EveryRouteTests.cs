@@ -1,11 +1,11 @@
 using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Platform.Http;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 /// <summary>Security checks that run against every mapped route, including routes added later.</summary>
 [WithWorkers(WorkerGroups.All)]

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Jarvis.Server.Tests.Platform.Http;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class HttpResponseTests(SharedServers shared) : IClassFixture<SharedServers>
@@ -63,7 +63,7 @@ public sealed class HttpResponseTests(SharedServers shared) : IClassFixture<Shar
     {
         await using var server = await TestServer.StartAsync(configure: AddTestEndpoints);
         using var response = await server.SendAsync(HttpMethod.Get, "/api/test/bug");
-        var problem = await Problem.AssertAsync(HttpStatusCode.InternalServerError, "INTERNAL_ERROR", response);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.InternalServerError, "INTERNAL_ERROR", response);
         Assert.DoesNotContain("boom", problem.GetRawText(), StringComparison.Ordinal);
         Assert.DoesNotContain(" at ", problem.GetRawText(), StringComparison.Ordinal);
         Assert.Contains(server.Log.All, l =>
@@ -82,7 +82,7 @@ public sealed class HttpResponseTests(SharedServers shared) : IClassFixture<Shar
             null,
             ("Accept", "image/png")
         );
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", response);
     }
 
     [Fact]
@@ -101,7 +101,7 @@ public sealed class HttpResponseTests(SharedServers shared) : IClassFixture<Shar
         var limited = responses.Where(a => a.StatusCode == HttpStatusCode.TooManyRequests).ToList();
         Assert.NotEmpty(limited);
         Assert.Equal("1", limited[0].Headers.GetValues("Retry-After").Single());
-        await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "RATE_LIMITED", limited[0]);
+        await ProblemResponse.AssertAsync(HttpStatusCode.TooManyRequests, "RATE_LIMITED", limited[0]);
         Assert.True(responses.Count(a => a.StatusCode == HttpStatusCode.Unauthorized) >= 3);
         responses.ForEach(a => a.Dispose());
     }
@@ -121,7 +121,7 @@ public sealed class HttpResponseTests(SharedServers shared) : IClassFixture<Shar
         };
         request.Headers.ExpectContinue = true;
         using var response = await server.Http.SendAsync(request, Cancellation);
-        await Problem.AssertAsync(HttpStatusCode.RequestEntityTooLarge, "TOO_LARGE", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.RequestEntityTooLarge, "TOO_LARGE", response);
     }
 
     [Fact]
@@ -212,7 +212,7 @@ public sealed class HttpResponseTests(SharedServers shared) : IClassFixture<Shar
             null,
             ("X-Forwarded-For", "10.0.0.9")
         );
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", proxied);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", proxied);
     }
 
     [Fact]
@@ -220,7 +220,7 @@ public sealed class HttpResponseTests(SharedServers shared) : IClassFixture<Shar
     {
         await using var server = await TestServer.StartAsync([("Metrics:AllowLoopback", "false")]);
         using var anonymous = await server.SendAsync(HttpMethod.Get, "/metrics");
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", anonymous);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", anonymous);
         using var signedIn = await server.SendAsync(HttpMethod.Get, "/metrics", (await server.SignInAsync()).Access);
         Assert.Equal(HttpStatusCode.OK, signedIn.StatusCode);
     }

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 
-namespace Jarvis.Server.Tests.Platform.Http;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class InvalidValuesTests(SharedServers shared) : IClassFixture<SharedServers>

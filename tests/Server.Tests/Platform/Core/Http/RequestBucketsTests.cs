@@ -1,7 +1,7 @@
-using Jarvis.Server.Platform.Http;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Platform.Http;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class RequestBucketsTests
 {

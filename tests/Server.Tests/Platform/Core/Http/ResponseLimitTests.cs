@@ -1,8 +1,8 @@
 using System.IO.Pipelines;
-using Jarvis.Server.Platform.Outbound;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Platform.Http;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class ResponseLimitTests
 {

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 
-namespace Jarvis.Server.Tests.Platform.Http;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class ReverseProxyTests(SharedServers shared) : IClassFixture<SharedServers>
@@ -129,7 +129,7 @@ public sealed class ReverseProxyTests(SharedServers shared) : IClassFixture<Shar
 
         using var response = await server.Http.SendAsync(request, TestContext.Current.CancellationToken);
 
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", response);
         Assert.Contains(server.Log.All, line => line.Contains("a request from 127.0.0.1 ", StringComparison.Ordinal));
     }
 
@@ -147,7 +147,7 @@ public sealed class ReverseProxyTests(SharedServers shared) : IClassFixture<Shar
             null,
             ("X-Forwarded-For", "10.9.9.9")
         );
-        await Problem.AssertAsync(HttpStatusCode.Forbidden, "PROXY_UNKNOWN", spoofed);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Forbidden, "PROXY_UNKNOWN", spoofed);
         using var direct = await server.SendAsync(HttpMethod.Get, "/api/health/live");
         Assert.Equal(HttpStatusCode.OK, direct.StatusCode);
     }
@@ -163,7 +163,7 @@ public sealed class ReverseProxyTests(SharedServers shared) : IClassFixture<Shar
             null,
             ("X-Forwarded-For", "127.0.0.1")
         );
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", response);
     }
 
     [Fact]

@@ -3,8 +3,8 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.AspNetCore.Http.Json;
 using Microsoft.AspNetCore.Http.Metadata;
@@ -13,7 +13,7 @@ using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Tests.Platform.Http;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 /// <summary>A write is refused if it has an unknown field.</summary>
 [WithWorkers(WorkerGroups.AllButMonitor)]

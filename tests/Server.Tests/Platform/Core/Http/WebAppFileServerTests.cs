@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Net;
 using System.Text;
 
-namespace Jarvis.Server.Tests.Platform.Http;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class WebAppFileServerTests(SharedServers shared) : IClassFixture<SharedServers>
 {
@@ -66,7 +66,7 @@ public sealed class WebAppFileServerTests(SharedServers shared) : IClassFixture<
     {
         var server = await shared.GetAsync(StartAsync);
         using var response = await server.SendAsync(HttpMethod.Get, path, null, null, ("Accept", accepts));
-        await Problem.AssertAsync(HttpStatusCode.NotFound, "NOT_FOUND", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.NotFound, "NOT_FOUND", response);
     }
 
     [Fact]
@@ -143,7 +143,7 @@ public sealed class WebAppFileServerTests(SharedServers shared) : IClassFixture<
     {
         var server = await shared.GetAsync(StartAsync);
         using var response = await server.SendAsync(HttpMethod.Get, path);
-        await Problem.AssertAsync(HttpStatusCode.NotFound, "NOT_FOUND", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.NotFound, "NOT_FOUND", response);
     }
 
     [Theory]
@@ -161,7 +161,7 @@ public sealed class WebAppFileServerTests(SharedServers shared) : IClassFixture<
             null,
             ("Accept", "text/html")
         );
-        await Problem.AssertAsync(HttpStatusCode.NotFound, "NOT_FOUND", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.NotFound, "NOT_FOUND", response);
     }
 
     [Fact]
@@ -169,7 +169,7 @@ public sealed class WebAppFileServerTests(SharedServers shared) : IClassFixture<
     {
         var server = await shared.GetAsync(StartAsync);
         using var response = await server.SendAsync(HttpMethod.Post, "/nodes");
-        await Problem.AssertAsync(HttpStatusCode.MethodNotAllowed, "METHOD_NOT_ALLOWED", response);
+        await ProblemResponse.AssertAsync(HttpStatusCode.MethodNotAllowed, "METHOD_NOT_ALLOWED", response);
         using var head = await server.SendAsync(HttpMethod.Head, "/");
         Assert.Equal((HttpStatusCode.OK, 36L), (head.StatusCode, head.Content.Headers.ContentLength));
     }
@@ -181,7 +181,7 @@ public sealed class WebAppFileServerTests(SharedServers shared) : IClassFixture<
     {
         await using var server = await TestServer.StartAsync(rootIsEmpty ? [("Web:Root", "")] : []);
         using var page = await server.SendAsync(HttpMethod.Get, "/");
-        await Problem.AssertAsync(HttpStatusCode.NotFound, "NOT_FOUND", page);
+        await ProblemResponse.AssertAsync(HttpStatusCode.NotFound, "NOT_FOUND", page);
         await server.SignInAsync();
     }
 

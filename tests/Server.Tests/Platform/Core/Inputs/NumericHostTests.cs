@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Platform.Inputs;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 /// <summary>Calls only pure functions: no address in this class is contacted.</summary>
 public sealed class NumericHostTests

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Jarvis.Server.Tests.Platform.Inputs;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 /// <summary>Writes text in the ways that editors, shells and copying change it.</summary>
 internal static class SavedFiles

@@ -1,13 +1,11 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Platform.Tls;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.Hosts;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Platform.Inputs;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class SecretFileTests : IDisposable
 {

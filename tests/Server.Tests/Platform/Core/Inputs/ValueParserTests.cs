@@ -1,12 +1,9 @@
-using Jarvis.Server.Cameras.Frigate;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Inputs;
+using Jarvis.Connections.Cameras;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Configuration;
 
-namespace Jarvis.Server.Tests.Platform.Inputs;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class ValueParserTests
 {

@@ -1,13 +1,13 @@
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Compatibility.Data;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Metadata;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
-using static Jarvis.Server.Tests.Platform.Persistence.SqliteStructure;
+using static Jarvis.Server.Tests.Platform.Core.SqliteStructure;
 
-namespace Jarvis.Server.Tests.Platform.Persistence;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class AppDbMigrationTests : IDisposable
 {

@@ -2,18 +2,19 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Gate;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Gate.Hosting;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Platform.Persistence;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 /// <summary>A failover, or a restore of a storage snapshot, starts the server on files that were never closed.</summary>
 [WithWorkers(WorkerGroups.AllButMonitor)]
@@ -134,7 +135,7 @@ public sealed class CrashConsistentCopyTests
     /// <summary>Writes to jarvis.db, events.db and safety.db.</summary>
     private static async Task WriteRoundAsync(ClusterRig rig, JsonNode policy, int round)
     {
-        await rig.Server.AddAccountAsync($"operator{round}", Jarvis.Server.Auth.Accounts.AccountRole.Operator, Password);
+        await rig.Server.AddAccountAsync($"operator{round}", AccountRole.Operator, Password);
         await rig
             .Server.Services.GetRequiredService<EventLog>()
             .AppendAsync(CreateEvent($"Round {round}"), Cancellation);

@@ -1,11 +1,11 @@
 using System.Text.Json;
-using Jarvis.Server.Automation.Power.Plans;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Maintenance.Power;
+using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Time.Testing;
-using static Jarvis.Server.Tests.Platform.Persistence.SqliteStructure;
+using static Jarvis.Server.Tests.Platform.Core.SqliteStructure;
 
-namespace Jarvis.Server.Tests.Platform.Persistence;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 /// <summary>Covers the stored forms that no data fixture contains.</summary>
 public sealed class CurrentFormatsMigrationTests : IDisposable

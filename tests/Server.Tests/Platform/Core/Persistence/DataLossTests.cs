@@ -1,9 +1,9 @@
-using Jarvis.Server.Cli.Diagnostics;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Cli;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Cli;
 using Jarvis.Server.Tests.Compatibility.Data;
+using Jarvis.Server.Tests.Server.Cli;
 
-namespace Jarvis.Server.Tests.Platform.Persistence;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class DataLossTests : IDisposable
 {

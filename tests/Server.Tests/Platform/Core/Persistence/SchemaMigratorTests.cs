@@ -1,7 +1,7 @@
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Tests.Platform.Persistence;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class SchemaMigratorTests : IDisposable
 {

@@ -1,16 +1,15 @@
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
-using Jarvis.Server.Tests.Events;
-using Jarvis.Server.Tests.Monitoring;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Monitoring.Problems;
+using Jarvis.Server.Tests.Platform.Events;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Platform.Persistence;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 [WithWorkers(WorkerGroups.All & ~WorkerGroups.Monitoring)]
 public sealed class SelfMonitorTests

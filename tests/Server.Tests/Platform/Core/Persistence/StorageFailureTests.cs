@@ -1,16 +1,14 @@
-using Jarvis.Server.Auth;
-using Jarvis.Server.Cli.Diagnostics;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Platform.Workers;
-using Jarvis.Server.Tests.Cli;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Cli;
+using Jarvis.Server.Tests.Server.Cli;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Platform.Persistence;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class StorageFailureTests : IDisposable
 {

@@ -1,10 +1,9 @@
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Platform.Persistence;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 /// <summary>Opens the databases of a data folder through the guard, in the server's order, without a server.</summary>
 internal sealed class StorageHost(string path)

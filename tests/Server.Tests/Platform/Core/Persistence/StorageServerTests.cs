@@ -1,13 +1,13 @@
 using System.Net;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Compatibility.Data;
-using Jarvis.Server.Tests.Events;
+using Jarvis.Server.Tests.Platform.Events;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Jarvis.Server.Tests.Platform.Persistence;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class StorageServerTests : IDisposable
@@ -41,9 +41,9 @@ public sealed class StorageServerTests : IDisposable
         Assert.Contains("safety.db is empty", text, StringComparison.Ordinal);
         Assert.Contains("events.db is empty", text, StringComparison.Ordinal);
         using var audit = await server.SendAsync(HttpMethod.Get, "/api/audit/verify", access);
-        await Problem.AssertAsync(HttpStatusCode.ServiceUnavailable, "SAFETY_UNAVAILABLE", audit);
+        await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "SAFETY_UNAVAILABLE", audit);
         using var policy = await server.SendAsync(HttpMethod.Get, "/api/policy", access);
-        await Problem.AssertAsync(HttpStatusCode.ServiceUnavailable, "SAFETY_UNAVAILABLE", policy);
+        await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "SAFETY_UNAVAILABLE", policy);
         using var events = await server.SendAsync(HttpMethod.Get, "/api/events/verify", access);
         Assert.Equal(HttpStatusCode.ServiceUnavailable, events.StatusCode);
         Assert.Equal(0, new FileInfo(Path.Combine(Data, "safety.db")).Length);
@@ -58,7 +58,7 @@ public sealed class StorageServerTests : IDisposable
 
         using var response = await server.SendAsync(HttpMethod.Get, "/api/health/ready");
 
-        var problem = await Problem.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", response);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", response);
         Assert.Contains("disk is full", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }
 

@@ -1,9 +1,8 @@
 using System.Formats.Tar;
 using System.IO.Compression;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Platform.Persistence;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class UpgradeBackupTests : IDisposable
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Realtime;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Platform.Realtime;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class ConnectionLimiterTests
 {

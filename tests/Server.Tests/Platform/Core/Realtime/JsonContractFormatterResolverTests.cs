@@ -3,18 +3,16 @@ using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.Hubs;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events.Hubs;
-using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Realtime;
-using Jarvis.Server.Voice.Sessions;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Voice;
 using MessagePack;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.AspNetCore.SignalR.Protocol;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Tests.Platform.Realtime;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class JsonContractFormatterResolverTests
 {
@@ -74,10 +72,10 @@ public sealed class JsonContractFormatterResolverTests
     public void Hub_messages_match_the_golden_file_of_the_npm_client_tests()
     {
         var calls = new JsonArray();
-        foreach (var client in (Type[])[typeof(IClusterClient), typeof(IEventsClient)])
+        foreach (var client in (Type[])[typeof(IClusterHubClient), typeof(IEventsHubClient)])
         {
             IHubProtocol protocol =
-                client == typeof(IClusterClient)
+                client == typeof(IClusterHubClient)
                     ? new MessagePackHubProtocol(
                         Options.Create(new MessagePackHubProtocolOptions { SerializerOptions = PackOptions })
                     )

@@ -1,16 +1,15 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Notifications;
-using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Tests.Automation.Power;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Messaging;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Connections.Notifications;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Maintenance.Power;
 using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Tests.Server.Messaging;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Platform.References;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 /// <summary>No setting refers to something that does not exist.</summary>
 [WithWorkers(WorkerGroups.All & ~WorkerGroups.Monitoring)]
@@ -232,7 +231,7 @@ public sealed class ReferenceTests
             }
         );
 
-        var problem = await Problem.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_CONNECTED", refused);
+        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.Conflict, "CLUSTER_CONNECTED", refused);
         Assert.Contains(
             $"as {existing.Entry.Name}.",
             problem.GetProperty("detail").GetString(),

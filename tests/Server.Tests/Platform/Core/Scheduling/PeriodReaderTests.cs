@@ -1,7 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Platform.Scheduling;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class PeriodReaderTests
 {

@@ -1,7 +1,7 @@
-using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Assistant.Chat;
 
-namespace Jarvis.Server.Tests.Platform.Scheduling;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class ScheduleReaderTests
 {

@@ -1,9 +1,9 @@
 using System.IO.Pipelines;
 using System.Security.Cryptography;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Tests.Cli;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Server.Cli;
 
-namespace Jarvis.Server.Tests.Platform.Secrets;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class EncryptedBackupTests : IDisposable
 {

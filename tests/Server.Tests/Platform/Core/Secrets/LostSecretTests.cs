@@ -1,9 +1,9 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Cli;
-using Jarvis.Server.Platform.Persistence;
 
-namespace Jarvis.Server.Tests.Platform.Secrets;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class LostSecretTests

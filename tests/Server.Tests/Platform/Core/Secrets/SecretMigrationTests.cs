@@ -1,9 +1,7 @@
-using Jarvis.Server.Cli.Diagnostics;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Cli;
 
-namespace Jarvis.Server.Tests.Platform.Secrets;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class SecretMigrationTests : IDisposable
 {

@@ -1,7 +1,7 @@
 using System.Text;
-using Jarvis.Server.Platform.Secrets;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Platform.Secrets;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class SecretProtectorTests : IDisposable
 {

@@ -1,15 +1,12 @@
 using System.IO.Compression;
 using System.Security.Cryptography;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Persistence.Backups;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Tests.Cli;
-using Jarvis.Server.Tests.Platform.Persistence;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Server.Cli;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Tests.Platform.Secrets;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 /// <summary>A small data folder as a release without encryption left it.</summary>
 internal sealed class SecretRig : IDisposable

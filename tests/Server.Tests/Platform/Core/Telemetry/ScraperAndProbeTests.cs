@@ -1,9 +1,9 @@
 using System.Diagnostics.Metrics;
 using System.Net;
-using Jarvis.Server.Platform.Telemetry;
+using Jarvis.Platform.Core;
 using OpenTelemetry.Metrics;
 
-namespace Jarvis.Server.Tests.Platform.Telemetry;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 /// <summary>What programs without an account see: metrics scrapers and OAuth discovery.</summary>
 [WithWorkers(WorkerGroups.All)]

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using Jarvis.Server.Events;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Events;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Platform.Events;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.SignalR.Client;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
-namespace Jarvis.Server.Tests.Platform.Telemetry;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class TelemetryTests

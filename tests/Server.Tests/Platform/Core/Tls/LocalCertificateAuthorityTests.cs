@@ -1,8 +1,7 @@
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Platform.Tls;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Platform.Tls;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class LocalCertificateAuthorityTests
 {

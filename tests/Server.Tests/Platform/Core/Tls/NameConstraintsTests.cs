@@ -3,15 +3,12 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Secrets;
-using Jarvis.Server.Platform.Tls;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Platform.Tls;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 /// <summary>OpenSSL decides what a device that trusts the built-in CA accepts.</summary>
 [WithWorkers(WorkerGroups.All)]

@@ -6,11 +6,10 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Tls;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Platform.Tls;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class TlsTests

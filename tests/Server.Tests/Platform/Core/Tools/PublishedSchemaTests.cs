@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Platform.Tools;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class PublishedSchemaTests
 {

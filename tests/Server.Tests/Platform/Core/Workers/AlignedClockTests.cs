@@ -1,6 +1,6 @@
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Tests.Platform.Workers;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class AlignedClockTests
 {

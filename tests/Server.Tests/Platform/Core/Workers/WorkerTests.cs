@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
 using Microsoft.Extensions.Logging;
 
-namespace Jarvis.Server.Tests.Platform.Workers;
+namespace Jarvis.Server.Tests.Platform.Core;
 
 public sealed class WorkerTests : IDisposable
 {

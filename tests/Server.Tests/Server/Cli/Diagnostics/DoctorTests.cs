@@ -1,18 +1,17 @@
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Assistant.Memory;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Clusters.Registry;
-using Jarvis.Server.Tests.Events;
-using Jarvis.Server.Tests.Voice;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Assistant.Chat;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Platform.Events;
+using Jarvis.Server.Tests.Server.Voice;
 using Jarvis.Simulator;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Cli.Diagnostics;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 [WithWorkers(WorkerGroups.All)]
 public sealed class DoctorTests : IDisposable

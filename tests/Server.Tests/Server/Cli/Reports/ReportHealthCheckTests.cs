@@ -2,17 +2,15 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Cli.Diagnostics;
-using Jarvis.Server.Cli.Reports;
-using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
-using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Monitoring.HealthChecks;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Cli;
+using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Simulator;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Cli.Reports;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 /// <summary>A replayed report gives the same recommendations as its cluster.</summary>
 [WithWorkers(WorkerGroups.All)]

@@ -1,17 +1,15 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Connections.Clusters;
 using Jarvis.Proxmox;
-using Jarvis.Server.Cli.Diagnostics;
-using Jarvis.Server.Cli.Reports;
-using Jarvis.Server.Clusters;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Cli;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Simulator;
 using Microsoft.Extensions.Configuration;
 
-namespace Jarvis.Server.Tests.Cli.Reports;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 public sealed class ReportRoundTripTests : IDisposable
 {
@@ -33,7 +31,7 @@ public sealed class ReportRoundTripTests : IDisposable
         using var source = Connect(original);
         await source.ChangeGuestAsync(
             "pve1",
-            Jarvis.Proxmox.ApiGuestType.Qemu,
+            ApiGuestType.Qemu,
             100,
             new()
             {
@@ -91,7 +89,7 @@ public sealed class ReportRoundTripTests : IDisposable
         Assert.Equal(DescribeWithoutNames(before), DescribeWithoutNames(after));
 
         var web = after.Guests.Single(guest => guest.Vmid == 100);
-        var config = await client.GetGuestConfigAsync(web.Node, Jarvis.Proxmox.ApiGuestType.Qemu, 100, Cancellation);
+        var config = await client.GetGuestConfigAsync(web.Node, ApiGuestType.Qemu, 100, Cancellation);
         Assert.Equal((web.Name, (int?)4096), (config.Name, config.MemoryMib));
         var nfs = after.Storages.Single(storage => storage.Shared);
         var originalBackups = await source.GetStorageContentAsync("pve1", "nfs", "backup", 100, Cancellation);
@@ -103,7 +101,7 @@ public sealed class ReportRoundTripTests : IDisposable
         );
         var failed = after.Tasks.Where(task => task.State is TaskState.Failed).MaxBy(task => task.StartedAt)!;
         Assert.Contains(
-            await client.GetTaskLogAsync(Jarvis.Proxmox.Upid.Parse(failed.Upid), 0, 5000, Cancellation),
+            await client.GetTaskLogAsync(Upid.Parse(failed.Upid), 0, 5000, Cancellation),
             line => line.T == "ERROR: Backup of VM 102 failed - [redacted]"
         );
 
@@ -191,7 +189,7 @@ public sealed class ReportRoundTripTests : IDisposable
 
     private async Task<ClusterView> ReadViewAsync(ProxmoxClient client)
     {
-        var details = new Dictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus>();
+        var details = new Dictionary<string, LiveNodeStatus>();
         foreach (var node in await client.GetNodesAsync(Cancellation))
         {
             details[node.Node] = await client.GetNodeStatusAsync(node.Node, Cancellation);

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Cli.Reports;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Server.Cli;
 
-namespace Jarvis.Server.Tests.Cli.Reports;
+namespace Jarvis.Server.Tests.Server.Cli;
 
 public sealed class ResponseRedactorTests
 {

@@ -1,8 +1,8 @@
 using System.Runtime.InteropServices;
-using Jarvis.Server.Platform.Onnx;
-using Jarvis.Server.Voice.Audio;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Voice;
 
-namespace Jarvis.Server.Tests.Voice.Audio;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 public sealed class SileroVadTests
 {

@@ -1,6 +1,6 @@
-using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Voice;
 
-namespace Jarvis.Server.Tests.Voice.Audio;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 public sealed class VoiceActivityDetectorTests
 {

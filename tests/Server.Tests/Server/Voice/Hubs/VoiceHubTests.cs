@@ -1,15 +1,12 @@
 using System.Net;
-using Jarvis.Server.Auth.Accounts;
+using Jarvis.Platform.Auth;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Tests.Voice.Recognition;
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Sessions;
+using Jarvis.Server.Voice;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Tests.Voice.Hubs;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 [WithWorkers(WorkerGroups.Assistant)]

@@ -1,6 +1,6 @@
-using Jarvis.Server.Voice.Recognition;
+using Jarvis.Server.Voice;
 
-namespace Jarvis.Server.Tests.Voice.Recognition;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 public sealed class PronunciationTests
 {

@@ -1,9 +1,9 @@
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Tests.Assistant.Intents;
-using Jarvis.Server.Voice.Recognition;
+using Jarvis.Connections.Clusters;
+using Jarvis.Server.Tests.Assistant.Chat;
+using Jarvis.Server.Voice;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Voice.Recognition;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class SpeechRecognizerPoolTests : IDisposable

@@ -2,10 +2,9 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Recognition;
+using Jarvis.Server.Voice;
 
-namespace Jarvis.Server.Tests.Voice.Recognition;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class WakeWordClientTests

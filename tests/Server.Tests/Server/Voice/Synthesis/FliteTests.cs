@@ -1,10 +1,8 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Server.Voice;
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Synthesis;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Voice.Synthesis;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class FliteTests

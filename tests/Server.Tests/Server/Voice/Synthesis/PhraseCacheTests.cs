@@ -1,8 +1,7 @@
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Synthesis;
+using Jarvis.Server.Voice;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Jarvis.Server.Tests.Voice.Synthesis;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 public sealed class PhraseCacheTests : IDisposable
 {

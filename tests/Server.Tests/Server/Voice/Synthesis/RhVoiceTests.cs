@@ -1,9 +1,7 @@
-using Jarvis.Server.Tests.Assistant.Intents;
-using Jarvis.Server.Voice.Audio;
-using Jarvis.Server.Voice.Recognition;
-using Jarvis.Server.Voice.Synthesis;
+using Jarvis.Server.Tests.Assistant.Chat;
+using Jarvis.Server.Voice;
 
-namespace Jarvis.Server.Tests.Voice.Synthesis;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class RhVoiceTests

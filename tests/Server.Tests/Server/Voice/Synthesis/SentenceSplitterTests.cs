@@ -1,7 +1,7 @@
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Voice.Synthesis;
+using Jarvis.Assistant.Chat;
+using Jarvis.Server.Voice;
 
-namespace Jarvis.Server.Tests.Voice.Synthesis;
+namespace Jarvis.Server.Tests.Server.Voice;
 
 public sealed class SentenceSplitterTests
 {

@@ -1,10 +1,8 @@
 using System.Collections.Frozen;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Intents.Calls.Actions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Maps an action and its targets to the tool calls that perform it.</summary>
 internal sealed class ActionCallBuilder(ActionClause clause, DateTimeOffset now)

@@ -1,13 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Intents.Calls.Actions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Grows a disk that the message does not name: the guest's only disk, or the one that the user chooses.</summary>
 internal sealed class DiskGrowth(Mention guest, IReadOnlyList<ClusterView> clusters)

@@ -1,11 +1,9 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Intents.Calls.Actions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Builds the call that changes a guest's disk size, memory, cores, tags or start at boot.</summary>
 internal sealed partial class GuestChangeCallBuilder(ActionClause clause, Mention guest)

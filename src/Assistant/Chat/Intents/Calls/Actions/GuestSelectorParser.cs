@@ -1,8 +1,7 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Intents.Calls.Actions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Finds the group of guests that a bulk action applies to.</summary>
 internal sealed class GuestSelectorParser(ActionClause clause)

@@ -1,12 +1,11 @@
 using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Intents.Calls.Actions;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Builds the creation, rollback or deletion of a snapshot. One that is selected by its age is only proposed.</summary>
 internal sealed class SnapshotCallBuilder(ActionClause clause, Mention guest)

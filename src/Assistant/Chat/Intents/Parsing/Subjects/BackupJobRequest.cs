@@ -1,10 +1,9 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Turns a recurring backup into a request for a Proxmox backup job.</summary>
 internal static class BackupJobRequest

@@ -1,11 +1,10 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.Clusters;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Parses commands for door locks, thermostats, lights, switches, covers and scenes.</summary>
 internal static partial class HomeIntentParser

@@ -1,11 +1,10 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Parses requests to remember, recall or forget something. The user's wording is kept as typed.</summary>
 internal static partial class MemoryIntentParser

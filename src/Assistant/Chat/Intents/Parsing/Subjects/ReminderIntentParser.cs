@@ -1,8 +1,7 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Parses reminder requests.</summary>
 internal static partial class ReminderIntentParser

@@ -1,11 +1,9 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents.Calls;
-using Jarvis.Server.Automation.Jobs;
-using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Automation.Jobs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>An action, its time, and whether the user's scope includes Proxmox backup jobs.</summary>
 internal sealed record TimedAction(Intent.ToolCalls Action, TimedSentence Sentence, bool CanCreateJobs);

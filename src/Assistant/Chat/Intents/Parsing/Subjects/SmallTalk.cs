@@ -1,8 +1,7 @@
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Search.Ranking;
+using Jarvis.Platform.Core;
+using Jarvis.Platform.Search;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>
 /// Replies to messages about the conversation or the assistant, which would otherwise get the read that shares a word

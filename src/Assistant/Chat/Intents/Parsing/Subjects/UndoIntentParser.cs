@@ -1,11 +1,10 @@
 using System.Collections.Frozen;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Automation.Jobs;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Automation.Jobs;
+using Jarvis.Platform.Core;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>An earlier write call with its description and status.</summary>
 internal sealed record PastAction(string Tool, JsonElement Args, string Description, ToolStatus Status)

@@ -1,8 +1,6 @@
-using Jarvis.Server.Assistant.Intents.Calls;
-using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Connections.Clusters;
 
-namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
+namespace Jarvis.Assistant.Chat;
 
 /// <summary>Parses a request to upgrade the packages of one node or container, or to refresh those of a node.</summary>
 internal static class UpgradeIntentParser

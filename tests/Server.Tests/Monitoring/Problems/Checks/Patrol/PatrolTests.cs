@@ -1,13 +1,11 @@
 using System.Text.Json;
-using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Patrol;
-using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Notifications;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
+using Jarvis.Server.Tests.Connections.Notifications;
 using Jarvis.Simulator;
 
-namespace Jarvis.Server.Tests.Monitoring.Patrol;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 [WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class PatrolTests

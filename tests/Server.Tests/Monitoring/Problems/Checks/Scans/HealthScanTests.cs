@@ -1,11 +1,10 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 [WithWorkers(WorkerGroups.Incidents | WorkerGroups.Assistant)]
 public sealed class HealthScanTests
@@ -31,7 +30,7 @@ public sealed class HealthScanTests
             )
         )
         {
-            await Problem.AssertAsync(HttpStatusCode.BadRequest, "RECOMMENDATION_REASON", refused);
+            await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "RECOMMENDATION_REASON", refused);
         }
 
         using (

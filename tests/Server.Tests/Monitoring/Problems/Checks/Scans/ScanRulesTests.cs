@@ -1,9 +1,9 @@
+using Jarvis.Connections.Clusters;
+using Jarvis.Maintenance.Backups;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Monitoring.HealthChecks;
 
-namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class ScanRulesTests
 {

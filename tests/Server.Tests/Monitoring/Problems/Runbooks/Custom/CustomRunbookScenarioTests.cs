@@ -1,11 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Tests.Monitoring.ServiceChecks;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Monitoring.Runbooks.Custom;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Runs custom runbooks in the server, against the simulator.</summary>
 public sealed class CustomRunbookScenarioTests

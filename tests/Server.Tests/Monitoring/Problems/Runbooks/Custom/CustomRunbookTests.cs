@@ -1,13 +1,10 @@
 using System.Text.Json.Nodes;
 using CsCheck;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Monitoring.Runbooks.Custom;
-using Jarvis.Server.Operations;
-using static Jarvis.Server.Tests.Monitoring.Runbooks.Custom.RunbookSamples;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Planning;
+using static Jarvis.Server.Tests.Monitoring.Problems.RunbookSamples;
 
-namespace Jarvis.Server.Tests.Monitoring.Runbooks.Custom;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Unit tests of triggers, conditions, steps and drafts.</summary>
 public sealed class CustomRunbookTests

@@ -1,16 +1,13 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
 using CsCheck;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Operations.Planning;
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Monitoring.Runbooks.Custom;
-using Jarvis.Server.Operations;
 using Microsoft.Extensions.Time.Testing;
-using static Jarvis.Server.Tests.Monitoring.Runbooks.Custom.RunbookSamples;
+using static Jarvis.Server.Tests.Monitoring.Problems.RunbookSamples;
 
-namespace Jarvis.Server.Tests.Monitoring.Runbooks.Custom;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Properties of the real gate with generated custom runbooks as its callers.</summary>
 public sealed class RunbookGatePropertyTests

@@ -1,13 +1,9 @@
 using System.Text.Json;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Monitoring.Runbooks.Custom;
-using Jarvis.Server.Monitoring.ServiceChecks;
-using static Jarvis.Server.Tests.Monitoring.Runbooks.Custom.RunbookSamples;
+using Jarvis.Connections.LanguageModels;
+using Jarvis.Monitoring.Problems;
+using static Jarvis.Server.Tests.Monitoring.Problems.RunbookSamples;
 
-namespace Jarvis.Server.Tests.Monitoring.Runbooks.Custom;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Runbooks as users type them, and the wait step, guest names and check triggers.</summary>
 public sealed class RunbookInputTests

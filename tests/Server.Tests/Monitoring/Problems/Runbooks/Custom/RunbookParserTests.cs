@@ -1,8 +1,8 @@
 using CsCheck;
-using Jarvis.Server.Monitoring.Runbooks.Custom;
-using static Jarvis.Server.Tests.Monitoring.Runbooks.Custom.RunbookSamples;
+using Jarvis.Monitoring.Problems;
+using static Jarvis.Server.Tests.Monitoring.Problems.RunbookSamples;
 
-namespace Jarvis.Server.Tests.Monitoring.Runbooks.Custom;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 public sealed class RunbookParserTests
 {

@@ -1,13 +1,10 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Connections.Clusters;
+using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Monitoring.Runbooks.Custom;
-using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Tests.Monitoring.Runbooks.Custom;
+namespace Jarvis.Server.Tests.Monitoring.Problems;
 
 /// <summary>Runbooks, incidents and a cluster with one guest, for tests that start no server.</summary>
 internal static class RunbookSamples

@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace Jarvis.Server.Tests;
 
-internal static class Problem
+internal static class ProblemResponse
 {
     /// <summary>Asserts that a response is a problem details object with this status and code.</summary>
     public static async Task<JsonElement> AssertAsync(HttpStatusCode status, string code, HttpResponseMessage response)
