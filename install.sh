@@ -751,7 +751,7 @@ plan_container() {
   network=name=eth0,bridge=$bridge,ip=$ip${gateway:+,gw=$gateway}${vlan:+,tag=$vlan}
 }
 
-# The roles are those of the set-up wizard (src/Connections/Clusters/Privileges). InstallScriptTests compares the two.
+# The roles are those of the set-up wizard (src/Integrations/Clusters/Privileges). InstallScriptTests compares the two.
 select_role() {
   if [[ $mode == monitor ]]; then
     role=JarvisMonitor privileges=Sys.Syslog

@@ -1,5 +1,5 @@
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Search;

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 
 namespace Jarvis.Bench.Scoring;
 

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Jarvis.Assistant.Investigation;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 
@@ -72,7 +72,13 @@ internal static class DiagnosisScenarioReader
     }
 
     /// <exception cref="FormatException">The symptom is unknown, or the target is not in the facts.</exception>
-    public static FaultCase Locate(FaultFacts facts, ErrorCatalog catalog, string target, string symptom, DateTimeOffset at)
+    public static FaultCase Locate(
+        FaultFacts facts,
+        ErrorCatalog catalog,
+        string target,
+        string symptom,
+        DateTimeOffset at
+    )
     {
         var name = string.Concat(symptom.Where(character => character is not ('-' or '_')));
         if (!name.All(char.IsAsciiLetter) || !Enum.TryParse<Symptom>(name, ignoreCase: true, out var parsed))

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Jarvis.Assistant.Investigation;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 
 namespace Jarvis.Bench.Scoring;
 

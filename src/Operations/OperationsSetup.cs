@@ -1,9 +1,9 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Operations.FormOptions;
 using Jarvis.Operations.Guests;
 using Jarvis.Operations.Networks;
 using Jarvis.Operations.Nodes;
-using Jarvis.Operations.Pickers;
-using Jarvis.Operations.Settings;
+using Jarvis.Operations.ProxmoxSettings;
 using Jarvis.Operations.Storages;
 using Jarvis.Platform.Core;
 

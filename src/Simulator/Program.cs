@@ -7,7 +7,11 @@ using Jarvis.Simulator.Hosting;
 SimulatorHost host;
 try
 {
-    host = await SimulatorHost.StartAsync(SimulatorCommandLine.Parse(args), TimeProvider.System, CancellationToken.None);
+    host = await SimulatorHost.StartAsync(
+        SimulatorCommandLine.Parse(args),
+        TimeProvider.System,
+        CancellationToken.None
+    );
 }
 catch (ArgumentException e)
 {

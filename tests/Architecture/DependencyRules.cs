@@ -29,11 +29,11 @@ internal static class DependencyRules
     public static readonly Dictionary<string, string[]> UpwardToolNames = new()
     {
         // A hint for models in a description. No code depends on it.
-        ["src/Connections/Cameras/CameraTools.cs"] = ["analyze_camera_snapshot"],
+        ["src/Integrations/Cameras/CameraTools.cs"] = ["analyze_camera_snapshot"],
         // The tables of that tool are here, because Activity and the search of the schema read them.
-        ["src/Connections/Clusters/Settings/SettingCall.cs"] = ["proxmox_change"],
-        ["src/Connections/Clusters/ProxmoxApi/ApiSearch.cs"] = ["proxmox_change"],
-        ["src/Connections/Clusters/ProxmoxApi/ProxmoxReadTools.cs"] = ["proxmox_change"],
+        ["src/Integrations/Clusters/Settings/SettingCall.cs"] = ["proxmox_change"],
+        ["src/Integrations/Clusters/ProxmoxApi/ApiSearch.cs"] = ["proxmox_change"],
+        ["src/Integrations/Clusters/ProxmoxApi/ProxmoxReadTools.cs"] = ["proxmox_change"],
         // The fix of a recommendation about an excluded disk. The tool refreshes the backup coverage.
         ["src/Monitoring/Problems/Checks/Audit/HardwareFixes.cs"] = ["include_disk_in_backup"],
         // The button of a mass crash. The gate plans the call like any other.

@@ -78,6 +78,8 @@ internal static class WriteRuleProbe
 
         [Tool(Tier.Yellow, Outside = false)]
         public Planned StartWithPlanToken(ProxmoxClient client, CancellationToken cancellationToken) =>
-            new(StartPlan, async (_, _) => await client.StartGuestAsync(node, ApiGuestType.Qemu, 100, cancellationToken));
+            new(StartPlan, async (_, _) =>
+                await client.StartGuestAsync(node, ApiGuestType.Qemu, 100, cancellationToken)
+            );
     }
 }

@@ -1,5 +1,5 @@
-using Jarvis.Connections.Home;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Home;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Maintenance.Updates;
 using Jarvis.Operations.Guests;
 using Jarvis.Operations.Networks;

@@ -57,6 +57,9 @@ public sealed class BlockedStatusTests
 
         // An open console does not block the status.
         runningTask = "vncproxy";
-        Assert.Equal("running", (await client.GetGuestStatusNowAsync("pve1", ApiGuestType.Lxc, 200, Cancellation)).Status);
+        Assert.Equal(
+            "running",
+            (await client.GetGuestStatusNowAsync("pve1", ApiGuestType.Lxc, 200, Cancellation)).Status
+        );
     }
 }

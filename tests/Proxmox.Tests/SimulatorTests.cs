@@ -177,7 +177,10 @@ public sealed class SimulatorTests : IAsyncLifetime
             Cancellation
         );
         Assert.Equal(TaskOutcome.Ok, stopped.Outcome);
-        Assert.Equal("stopped", (await Client.GetGuestStatusAsync("pve3", ApiGuestType.Qemu, 105, Cancellation)).Status);
+        Assert.Equal(
+            "stopped",
+            (await Client.GetGuestStatusAsync("pve3", ApiGuestType.Qemu, 105, Cancellation)).Status
+        );
     }
 
     [Fact]
@@ -290,8 +293,18 @@ public sealed class SimulatorTests : IAsyncLifetime
     public async Task Open_terminals_do_not_count_against_the_connection_limit()
     {
         using var limitedClient = new ProxmoxClient(Options with { MaxParallelCalls = 1 }, TimeProvider.System);
-        using var firstTerminal = await limitedClient.OpenGuestTerminalAsync("pve1", ApiGuestType.Lxc, 101, Cancellation);
-        using var secondTerminal = await limitedClient.OpenGuestTerminalAsync("pve2", ApiGuestType.Lxc, 103, Cancellation);
+        using var firstTerminal = await limitedClient.OpenGuestTerminalAsync(
+            "pve1",
+            ApiGuestType.Lxc,
+            101,
+            Cancellation
+        );
+        using var secondTerminal = await limitedClient.OpenGuestTerminalAsync(
+            "pve2",
+            ApiGuestType.Lxc,
+            103,
+            Cancellation
+        );
         Assert.NotEmpty(await limitedClient.GetResourcesAsync(Cancellation));
     }
 

@@ -184,7 +184,9 @@ public sealed class WriteTests
         await using var server = ScriptedServer.Unresponsive(clock, timeout);
         using var client = Clients.WithTimeoutClock(clock, timeout, server);
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
-            client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation).WaitAsync(TestTimeout.Hang, Cancellation)
+            client
+                .StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation)
+                .WaitAsync(TestTimeout.Hang, Cancellation)
         );
         Assert.Equal(ProxmoxFailure.OutcomeUnknown, failure.Kind);
     }

@@ -1,5 +1,5 @@
-using Jarvis.Connections.LanguageModels;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.LanguageModels;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Server.Voice;
 using Microsoft.Extensions.DependencyInjection;
 

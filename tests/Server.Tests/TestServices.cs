@@ -1,6 +1,6 @@
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Maintenance.Apps;
 using Jarvis.Maintenance.Power;
 using Jarvis.Safety;

@@ -1286,7 +1286,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("pbs_servers", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Cameras.CameraImageEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Cameras.CameraImageEntity", b =>
                 {
                     b.Property<string>("Id")
                         .HasColumnType("TEXT")
@@ -1306,7 +1306,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("camera_pictures", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Cameras.CameraSettingsEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Cameras.CameraSettingsEntity", b =>
                 {
                     b.Property<string>("Section")
                         .HasColumnType("TEXT")
@@ -1322,7 +1322,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("camera_settings", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Clusters.ClusterSnapshotEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Clusters.ClusterSnapshotEntity", b =>
                 {
                     b.Property<string>("Cluster")
                         .HasColumnType("TEXT")
@@ -1348,7 +1348,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("cluster_snapshots", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Clusters.VmidRecordEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Clusters.VmidRecordEntity", b =>
                 {
                     b.Property<string>("Cluster")
                         .HasColumnType("TEXT")
@@ -1368,7 +1368,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("vmid_records", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Clusters.SettingFamilyEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Clusters.SettingFamilyEntity", b =>
                 {
                     b.Property<string>("Cluster")
                         .HasColumnType("TEXT")
@@ -1387,7 +1387,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("setting_families", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Clusters.ClusterEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Clusters.ClusterEntity", b =>
                 {
                     b.Property<string>("Key")
                         .HasColumnType("TEXT")
@@ -1437,7 +1437,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("clusters", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Clusters.PausedClusterEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Clusters.PausedClusterEntity", b =>
                 {
                     b.Property<string>("Key")
                         .HasColumnType("TEXT")
@@ -1577,7 +1577,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("oauth_grants", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Home.HomeSettingsEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Home.HomeSettingsEntity", b =>
                 {
                     b.Property<int>("Id")
                         .HasColumnType("INTEGER")
@@ -1604,7 +1604,7 @@ namespace Jarvis.Migrations.History
                         });
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Home.PresenceEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Home.PresenceEntity", b =>
                 {
                     b.Property<long>("Id")
                         .ValueGeneratedOnAdd()
@@ -1635,7 +1635,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("home_presence", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Hosts.HostKeyEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Hosts.HostKeyEntity", b =>
                 {
                     b.Property<string>("Cluster")
                         .HasColumnType("TEXT")
@@ -1753,7 +1753,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("config_versions", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.LanguageModels.PseudonymEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.LanguageModels.PseudonymEntity", b =>
                 {
                     b.Property<long>("Id")
                         .ValueGeneratedOnAdd()
@@ -1780,7 +1780,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("pseudonyms", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.LanguageModels.ModelEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.LanguageModels.ModelEntity", b =>
                 {
                     b.Property<string>("Name")
                         .HasColumnType("TEXT")
@@ -1872,7 +1872,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("models", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.LanguageModels.SpendCapsEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.LanguageModels.SpendCapsEntity", b =>
                 {
                     b.Property<int>("Id")
                         .HasColumnType("INTEGER")
@@ -1894,7 +1894,7 @@ namespace Jarvis.Migrations.History
                         });
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.LanguageModels.SpendEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.LanguageModels.SpendEntity", b =>
                 {
                     b.Property<long>("Id")
                         .ValueGeneratedOnAdd()
@@ -2344,7 +2344,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("monitor_followed", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Notifications.ChannelEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Notifications.ChannelEntity", b =>
                 {
                     b.Property<long>("Id")
                         .ValueGeneratedOnAdd()
@@ -2394,7 +2394,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("notification_channels", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Notifications.NotificationSettingsEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Notifications.NotificationSettingsEntity", b =>
                 {
                     b.Property<int>("Id")
                         .HasColumnType("INTEGER")
@@ -2413,7 +2413,7 @@ namespace Jarvis.Migrations.History
                         });
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Notifications.DeliveryEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Notifications.DeliveryEntity", b =>
                 {
                     b.Property<long>("Id")
                         .ValueGeneratedOnAdd()
@@ -2501,7 +2501,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("notification_deliveries", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Notifications.NotificationCursorEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Notifications.NotificationCursorEntity", b =>
                 {
                     b.Property<int>("Id")
                         .HasColumnType("INTEGER")
@@ -2519,7 +2519,7 @@ namespace Jarvis.Migrations.History
                         });
                 });
 
-            modelBuilder.Entity("Jarvis.Connections.Notifications.NotificationThreadEntity", b =>
+            modelBuilder.Entity("Jarvis.Integrations.Notifications.NotificationThreadEntity", b =>
                 {
                     b.Property<string>("Thread")
                         .HasColumnType("TEXT")

@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Operations.Guests;
 using Jarvis.Platform.Core;

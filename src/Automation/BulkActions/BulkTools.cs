@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Backups;
+using Jarvis.Operations.FormOptions;
 using Jarvis.Operations.Guests;
-using Jarvis.Operations.Pickers;
 using Jarvis.Operations.Planning;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox;

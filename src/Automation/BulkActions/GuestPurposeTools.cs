@@ -1,8 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Operations.FormOptions;
 using Jarvis.Operations.Guests;
-using Jarvis.Operations.Pickers;
 using Jarvis.Operations.Planning;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox;

@@ -1,13 +1,13 @@
 using System.Collections.Frozen;
 using System.Text.Json.Nodes;
-using Jarvis.Connections.Clusters;
 using Jarvis.Gate.Hosting;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Maintenance.GuestChanges;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Operations.Networks;
 using Jarvis.Operations.Planning;
-using Jarvis.Operations.Settings;
+using Jarvis.Operations.ProxmoxSettings;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 

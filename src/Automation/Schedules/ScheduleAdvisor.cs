@@ -1,6 +1,6 @@
 using System.Globalization;
 using Jarvis.Automation.BulkActions;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Automation.Jobs;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Planning;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;

@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
-using Jarvis.Connections.Clusters;
 using Jarvis.Gate.Hosting;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;

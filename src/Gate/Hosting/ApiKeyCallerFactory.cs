@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Auth;
 using Jarvis.Safety;
 
@@ -74,11 +74,10 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
     public static string Serialize(ApiKeyPermissions permissions) =>
         JsonSerializer.Serialize(permissions, GateJson.Default.ApiKeyPermissions);
 
-    private async ValueTask<(
-        Role Role,
-        ApiKeyPermissions Rights,
-        Guid? AccountId
-    )?> GetEffectivePermissionsAsync(ApiKey key, CancellationToken cancellationToken)
+    private async ValueTask<(Role Role, ApiKeyPermissions Rights, Guid? AccountId)?> GetEffectivePermissionsAsync(
+        ApiKey key,
+        CancellationToken cancellationToken
+    )
     {
         if (
             await callers.GetCurrentAccessAsync(key.Owner, cancellationToken)

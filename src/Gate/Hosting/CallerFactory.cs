@@ -14,10 +14,7 @@ internal sealed class CallerFactory(AccountStore accounts, SessionService sessio
         {
             AccountRole.Admin => Role.Admin,
             // A voice device can do whatever an operator can do without the web UI.
-            AccountRole.Operator or AccountRole.Device => Jarvis
-                .Safety
-                .Role
-                .Operator,
+            AccountRole.Operator or AccountRole.Device => Jarvis.Safety.Role.Operator,
             _ => Role.Viewer,
         };
 

@@ -1,10 +1,10 @@
 using System.Data.Common;
-using Jarvis.Connections.Cameras;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Home;
-using Jarvis.Connections.Hosts;
-using Jarvis.Connections.LanguageModels;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Cameras;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Home;
+using Jarvis.Integrations.Hosts;
+using Jarvis.Integrations.LanguageModels;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;

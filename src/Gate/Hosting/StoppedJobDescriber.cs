@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Events;
 using Jarvis.Safety;
 

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 using System.Globalization;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Updates;
 using Jarvis.Operations.Guests;
 using Jarvis.Safety;

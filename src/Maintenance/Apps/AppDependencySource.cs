@@ -1,6 +1,6 @@
 using System.Data.Common;
 using System.Net;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 
 namespace Jarvis.Maintenance.Apps;
 

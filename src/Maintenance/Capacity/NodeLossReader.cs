@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Guests;
 using Jarvis.Operations.Planning;
 using Jarvis.Platform.Core;
@@ -39,7 +39,8 @@ internal sealed record NodeLossInput(
     public IReadOnlyList<ServedStorage>? ServedStorages { get; init; } = [];
 
     /// <summary>The facts of the nodes that have been read.</summary>
-    public IReadOnlyDictionary<string, NodeCapabilities> Facts { get; init; } = new Dictionary<string, NodeCapabilities>();
+    public IReadOnlyDictionary<string, NodeCapabilities> Facts { get; init; } =
+        new Dictionary<string, NodeCapabilities>();
 
     public NodeCapabilities GetFacts(string node) => Facts.GetValueOrDefault(node) ?? new(View, node);
 

@@ -109,7 +109,8 @@ internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IDelegatedAcc
             plan =>
                 (plan.Owner == change.User && change.Role < AccountRole.Admin)
                 || (
-                    plan.Approval.ApprovedBy == change.User && (change.Role < AccountRole.Operator || change.Scope is not null)
+                    plan.Approval.ApprovedBy == change.User
+                    && (change.Role < AccountRole.Operator || change.Scope is not null)
                 ),
             $"The role or scope of {change.User} was changed."
         );

@@ -1,6 +1,6 @@
 using System.Data.Common;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Events;
 

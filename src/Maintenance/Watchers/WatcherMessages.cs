@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Monitoring.Problems;
 
 namespace Jarvis.Maintenance.Watchers;

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Jarvis.Safety;

@@ -1,5 +1,5 @@
 using System.Net.Http.Headers;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;

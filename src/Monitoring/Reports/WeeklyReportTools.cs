@@ -1,6 +1,6 @@
 using System.ComponentModel;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 

@@ -1,5 +1,5 @@
 using System.ComponentModel;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Guests;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox.Wire;
@@ -217,9 +217,7 @@ internal sealed class StorageUsageTools(
             .Select(group => cluster.Current.Guest(group.Key))
             .OfType<GuestView>()
             .ToList();
-        var readable = guests.FindAll(g =>
-            cluster.Current.Node(g.Node) is { Status: NodeStatus.Online }
-        );
+        var readable = guests.FindAll(g => cluster.Current.Node(g.Node) is { Status: NodeStatus.Online });
         var smaller = readable.Skip(MaxOwners).Where(guest => withOwnSnapshots.Contains(guest.Vmid));
         Dictionary<int, VolumeOwner> owners = [];
         foreach (var guest in readable.Take(MaxOwners).Concat(smaller.Take(MaxOwners)))

@@ -57,8 +57,11 @@ public sealed partial class ProxmoxClient
         );
     }
 
-    private RequestTimeoutSource CreateTimeout(TimeSpan timeout, TimeSpan remaining, params CancellationToken[] tokens) =>
-        new(remaining < timeout ? remaining : timeout, TimeoutClock, tokens);
+    private RequestTimeoutSource CreateTimeout(
+        TimeSpan timeout,
+        TimeSpan remaining,
+        params CancellationToken[] tokens
+    ) => new(remaining < timeout ? remaining : timeout, TimeoutClock, tokens);
 
     private RequestTimeoutSource CreateTimeout(TimeSpan remaining, CancellationToken cancellationToken) =>
         CreateTimeout(options.Timeout, remaining, cancellationToken, disposed.Token);

@@ -124,7 +124,12 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     )
     {
-        using var timeout = new RequestTimeoutSource(DownloadIdleTimeout, TimeoutClock, cancellationToken, disposed.Token);
+        using var timeout = new RequestTimeoutSource(
+            DownloadIdleTimeout,
+            TimeoutClock,
+            cancellationToken,
+            disposed.Token
+        );
         try
         {
             return await step(timeout);

@@ -27,7 +27,10 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Returns a node's containers, bypassing the cache.</summary>
-    public Task<IReadOnlyList<LiveGuestStatus>> GetContainersNowAsync(string node, CancellationToken cancellationToken) =>
+    public Task<IReadOnlyList<LiveGuestStatus>> GetContainersNowAsync(
+        string node,
+        CancellationToken cancellationToken
+    ) =>
         ReadUncachedAsync<IReadOnlyList<LiveGuestStatus>>(ApiPath.Create("/nodes/{node}/lxc", node), cancellationToken);
 
     /// <summary>Returns the guest's live status. <c>disk</c> is 0 for a VM and for a stopped container.</summary>
@@ -360,6 +363,9 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     ) =>
         (
-            await ReadUncachedAsync<AgentResponse<T>>(GuestPath(suffix, node, ApiGuestType.Qemu, vmid), cancellationToken)
+            await ReadUncachedAsync<AgentResponse<T>>(
+                GuestPath(suffix, node, ApiGuestType.Qemu, vmid),
+                cancellationToken
+            )
         ).Result;
 }

@@ -34,8 +34,12 @@ public sealed partial class ProxmoxClient
     /// Destroys a guest and the disks that it owns. Proxmox refuses if the guest is running, locked, protected,
     /// replicated or an HA resource.
     /// </summary>
-    public Task<Upid> DestroyGuestAsync(string node, ApiGuestType type, int vmid, CancellationToken cancellationToken) =>
-        StartTaskAsync(HttpMethod.Delete, GuestPath("", node, type, vmid), new Form(), cancellationToken);
+    public Task<Upid> DestroyGuestAsync(
+        string node,
+        ApiGuestType type,
+        int vmid,
+        CancellationToken cancellationToken
+    ) => StartTaskAsync(HttpMethod.Delete, GuestPath("", node, type, vmid), new Form(), cancellationToken);
 
     /// <summary>
     /// Like <see cref="DestroyGuestAsync"/>, but also removes the guest from HA, replication and backup jobs. A backup job

@@ -31,7 +31,11 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Returns the status and usage of one storage, bypassing the cache and requests in flight.</summary>
-    public Task<LiveStorageStatus> GetStorageNowAsync(string node, string storage, CancellationToken cancellationToken) =>
+    public Task<LiveStorageStatus> GetStorageNowAsync(
+        string node,
+        string storage,
+        CancellationToken cancellationToken
+    ) =>
         ReadUncachedAsync<LiveStorageStatus>(
             ApiPath.Create("/nodes/{node}/storage/{storage}/status", node, storage),
             cancellationToken

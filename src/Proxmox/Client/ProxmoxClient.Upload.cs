@@ -37,7 +37,12 @@ public sealed partial class ProxmoxClient
         var failures = new List<ProxmoxException>();
         foreach (var endpoint in await GetUploadEndpointsAsync(node, cancellationToken))
         {
-            using var timeout = new RequestTimeoutSource(UploadIdleTimeout, TimeoutClock, cancellationToken, disposed.Token);
+            using var timeout = new RequestTimeoutSource(
+                UploadIdleTimeout,
+                TimeoutClock,
+                cancellationToken,
+                disposed.Token
+            );
             using var body = new UploadContent(request, TimeoutClock, () => timeout.Restart());
             var context = new RequestContext(HttpMethod.Post, path, endpoint, session.Redact);
             try

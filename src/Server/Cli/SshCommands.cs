@@ -1,6 +1,6 @@
 using System.Data.Common;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Platform.Core;
 using Microsoft.Extensions.Options;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Evaluation;
@@ -35,7 +35,11 @@ internal sealed class ScenarioRunner(
         }
     }
 
-    private async Task<ScenarioResult> ScoreAsync(string id, ModelScenario scenario, CancellationToken cancellationToken)
+    private async Task<ScenarioResult> ScoreAsync(
+        string id,
+        ModelScenario scenario,
+        CancellationToken cancellationToken
+    )
     {
         var goldState = scenario.Gold.Count == 0 ? null : await CreateGoldStateAsync(scenario, cancellationToken);
         await using var sandbox = await Sandbox.StartAsync(model, agentSettings, workFolder, cancellationToken);

@@ -5,8 +5,8 @@ using Jarvis.Platform.Search;
 using Jarvis.Safety;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
-using Tool = Jarvis.Safety.Tool;
 using Role = Jarvis.Safety.Role;
+using Tool = Jarvis.Safety.Tool;
 
 namespace Jarvis.Server.Mcp;
 

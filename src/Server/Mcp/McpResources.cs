@@ -2,7 +2,7 @@ using System.ComponentModel;
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Assistant.Investigation;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Events;
 using Jarvis.Safety;
 using Microsoft.AspNetCore.Http.Json;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Connections.Cameras;
+using Jarvis.Integrations.Cameras;
 using Jarvis.Safety;
 using ModelContextProtocol.Protocol;
 using Tool = Jarvis.Safety.Tool;

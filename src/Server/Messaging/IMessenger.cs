@@ -1,4 +1,4 @@
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 
 namespace Jarvis.Server.Messaging;
 

@@ -1,5 +1,5 @@
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;
 

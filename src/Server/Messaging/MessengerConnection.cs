@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Safety;
 
 namespace Jarvis.Server.Messaging;

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Safety;
 
 namespace Jarvis.Server.Showcase;

@@ -1,5 +1,5 @@
-using Jarvis.Connections.Clusters;
 using Jarvis.Gate.Hosting;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Maintenance.Power;
 using Jarvis.Maintenance.Updates;

@@ -84,12 +84,8 @@ internal sealed class RequestPipeline(
     private PveResponse RenderPage(HttpContext http) =>
         (http.Request.Method, http.Request.Path.Value) switch
         {
-            ("GET", SimulatedApiSchema.Path) when !context.Cluster.Read(c => c.Faults.OfKind("schema-missing").Any()) => new(
-                200,
-                "OK",
-                SimulatedApiSchema.CreateScript(context.Cluster.Release),
-                "application/javascript"
-            ),
+            ("GET", SimulatedApiSchema.Path) when !context.Cluster.Read(c => c.Faults.OfKind("schema-missing").Any()) =>
+                new(200, "OK", SimulatedApiSchema.CreateScript(context.Cluster.Release), "application/javascript"),
             ("GET", "/") => PveResponse.Html(
                 $"""
                 <!doctype html><title>Proxmox VE (simulated)</title>

@@ -20,7 +20,13 @@ internal readonly record struct VirtualGuestRow(
 
 internal readonly record struct VirtualNodeRow(VirtualNode Node, string Status, NodeSample? Sample);
 
-internal readonly record struct VirtualStorageRow(VirtualStorage Storage, string Node, bool Available, long Total, long Used);
+internal readonly record struct VirtualStorageRow(
+    VirtualStorage Storage,
+    string Node,
+    bool Available,
+    long Total,
+    long Used
+);
 
 /// <summary>The data behind /cluster/resources and /nodes: the state at the last ten-second status update.</summary>
 internal sealed record CachedView(

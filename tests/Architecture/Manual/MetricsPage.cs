@@ -1,5 +1,5 @@
 using System.Diagnostics.Metrics;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;

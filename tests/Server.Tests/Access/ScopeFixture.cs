@@ -1,8 +1,8 @@
 using System.Net;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Gate.Hosting;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Maintenance.Apps;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Automation.Schedules;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.Server.Messaging;

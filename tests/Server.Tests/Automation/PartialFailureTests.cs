@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Tests.Automation.Schedules;
-using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Consistency;
 using Jarvis.Server.Tests.Gate.Hosting;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Maintenance.Apps;
 using Jarvis.Server.Tests.Maintenance.Power;
 using Jarvis.Server.Tests.Maintenance.Updates;

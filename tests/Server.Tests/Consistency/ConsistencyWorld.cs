@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Tests.Connections.Notifications;
 using Jarvis.Server.Tests.Gate.Hosting;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Tests.Maintenance.Backups;
 using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Server.Tests.Server.Messaging;

@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Server.Tests.Automation.Jobs;
 
 namespace Jarvis.Server.Tests.Consistency;

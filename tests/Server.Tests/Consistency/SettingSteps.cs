@@ -1,6 +1,6 @@
-using Jarvis.Connections.Clusters;
-using Jarvis.Server.Tests.Connections.Clusters;
-using Jarvis.Server.Tests.Operations.Settings;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
+using Jarvis.Server.Tests.Operations.ProxmoxSettings;
 
 namespace Jarvis.Server.Tests.Consistency;
 

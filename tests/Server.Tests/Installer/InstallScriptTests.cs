@@ -1,5 +1,5 @@
 using System.Text;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Microsoft.Extensions.Configuration;
 using static Jarvis.Server.Tests.Installer.InstallerSandbox;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Operations.Guests;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Simulator;
 using Jarvis.Simulator.Engine;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Connections.Hosts;
-using Jarvis.Server.Tests.Connections.Clusters;
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Integrations.Hosts;
+using Jarvis.Server.Tests.Integrations.Clusters;
+using Jarvis.Server.Tests.Integrations.Hosts;
 using Jarvis.Server.Tests.Platform.WebAccess;
 using Microsoft.Extensions.DependencyInjection;
 

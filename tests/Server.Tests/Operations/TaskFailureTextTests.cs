@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Proxmox;
 
 namespace Jarvis.Server.Tests.Operations;

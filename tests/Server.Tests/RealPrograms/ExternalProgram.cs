@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Notifications;
 
 namespace Jarvis.Server.Tests.RealPrograms;
 

@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Server.Tests.Assistant.Chat;
 
 namespace Jarvis.Server.Tests.RealPrograms;

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Jarvis.Connections.Notifications;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
+using Jarvis.Server.Tests.Integrations.Notifications;
 
 namespace Jarvis.Server.Tests.RealPrograms;
 

@@ -1,4 +1,4 @@
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Voice;
 
 namespace Jarvis.Server.Tests.RealPrograms;

@@ -180,7 +180,9 @@ public sealed class NodeFailureTests
         );
     }
 
-    private VirtualGuestRow Row(int vmid) => lab.Cluster.Read(c => c.Status.View.Guests.Single(g => g.Guest.VmId == vmid));
+    private VirtualGuestRow Row(int vmid) =>
+        lab.Cluster.Read(c => c.Status.View.Guests.Single(g => g.Guest.VmId == vmid));
 
-    private VirtualNodeRow Node(string name) => lab.Cluster.Read(c => c.Status.View.Nodes.Single(n => n.Node.Name == name));
+    private VirtualNodeRow Node(string name) =>
+        lab.Cluster.Read(c => c.Status.View.Nodes.Single(n => n.Node.Name == name));
 }

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Jarvis.Automation.Jobs;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 
 namespace Jarvis.Assistant.Chat;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.LanguageModels;
 
 namespace Jarvis.Assistant.Chat;
 

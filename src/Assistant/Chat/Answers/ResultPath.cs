@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 
 namespace Jarvis.Assistant.Chat;
 

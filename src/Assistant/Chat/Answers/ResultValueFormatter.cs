@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;

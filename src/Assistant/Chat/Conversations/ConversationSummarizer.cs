@@ -1,5 +1,5 @@
 using System.Threading.Channels;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Core;
 using Microsoft.Extensions.AI;
 

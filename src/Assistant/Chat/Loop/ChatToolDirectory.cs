@@ -1,5 +1,5 @@
 using Jarvis.Assistant.Investigation;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Search;
 using Jarvis.Safety;
 using Microsoft.Extensions.AI;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Search;
 using Jarvis.Safety;
 using Microsoft.Extensions.AI;

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Assistant.Chat;

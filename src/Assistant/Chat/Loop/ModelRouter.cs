@@ -1,4 +1,4 @@
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 
 namespace Jarvis.Assistant.Chat;
 

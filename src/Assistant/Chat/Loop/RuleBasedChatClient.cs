@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.LanguageModels;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Assistant.Chat;

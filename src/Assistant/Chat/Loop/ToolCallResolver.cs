@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
 using Microsoft.Extensions.AI;

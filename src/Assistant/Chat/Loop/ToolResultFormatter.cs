@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
 using Microsoft.Extensions.AI;

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Assistant.Chat;

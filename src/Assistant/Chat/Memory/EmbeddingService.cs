@@ -1,4 +1,4 @@
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Options;
 

@@ -2,10 +2,10 @@ using System.Numerics.Tensors;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Core;
 using Microsoft.Extensions.AI;
-using static Jarvis.Connections.LanguageModels.ProviderJson;
+using static Jarvis.Integrations.LanguageModels.ProviderJson;
 
 namespace Jarvis.Assistant.Chat;
 

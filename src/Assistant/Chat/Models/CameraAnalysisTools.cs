@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Connections.Cameras;
+using Jarvis.Integrations.Cameras;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Search;
 using Jarvis.Safety;

@@ -1,4 +1,4 @@
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
 

@@ -1,5 +1,5 @@
-using Jarvis.Connections.Cameras;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.Cameras;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Core;
 using Microsoft.Extensions.AI;
 

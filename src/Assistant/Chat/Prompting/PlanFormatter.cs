@@ -1,5 +1,5 @@
-using Jarvis.Connections.LanguageModels;
 using Jarvis.Gate.Hosting;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
 

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
 using Jarvis.Assistant.Investigation;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;

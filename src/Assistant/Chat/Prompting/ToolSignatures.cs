@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Safety;
 
 namespace Jarvis.Assistant.Chat;

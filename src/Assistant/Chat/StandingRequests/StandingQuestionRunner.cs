@@ -1,6 +1,6 @@
 using System.Globalization;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Safety;
 using Microsoft.Extensions.Options;
 

@@ -1,5 +1,5 @@
 using System.Threading.Channels;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Assistant.Chat;

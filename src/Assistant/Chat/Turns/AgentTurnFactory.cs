@@ -1,4 +1,4 @@
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Search;
 using Microsoft.Extensions.AI;
 using AmbientScope = Jarvis.Safety.AmbientScope;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
 using Microsoft.Extensions.Options;

@@ -1,5 +1,5 @@
 using Jarvis.Automation.Schedules;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Safety;
 
 namespace Jarvis.Assistant.Chat;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Safety;
 
 namespace Jarvis.Assistant.Chat;

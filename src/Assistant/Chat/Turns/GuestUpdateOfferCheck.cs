@@ -1,5 +1,5 @@
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Maintenance.Updates;
 
 namespace Jarvis.Assistant.Chat;

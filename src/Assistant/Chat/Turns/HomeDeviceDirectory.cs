@@ -1,5 +1,5 @@
-using Jarvis.Connections.Cameras;
-using Jarvis.Connections.Home;
+using Jarvis.Integrations.Cameras;
+using Jarvis.Integrations.Home;
 using Jarvis.Safety;
 
 namespace Jarvis.Assistant.Chat;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Automation.Jobs;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Operations.Planning;
 using Jarvis.Safety;
 using Microsoft.Extensions.AI;

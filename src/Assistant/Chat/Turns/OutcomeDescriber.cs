@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Maintenance.GuestChanges;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;

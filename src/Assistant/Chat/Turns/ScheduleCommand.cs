@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Jarvis.Automation.Schedules;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Assistant.Chat;

@@ -1,4 +1,4 @@
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
 using Microsoft.Extensions.Options;

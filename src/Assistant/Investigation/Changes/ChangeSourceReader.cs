@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
@@ -43,9 +43,7 @@ internal sealed class ChangeSourceReader(ClusterReaders readers)
             }
         }
 
-        return
-            GetNode(snapshot, subject) is { } node
-            && snapshot.Node(node)?.Status is not NodeStatus.Online
+        return GetNode(snapshot, subject) is { } node && snapshot.Node(node)?.Status is not NodeStatus.Online
             ? $"Node {node} is not online."
             : null;
     }

@@ -1,6 +1,6 @@
 using System.Data.Common;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Caller = Jarvis.Safety.Caller;
 

@@ -1,5 +1,5 @@
 using System.Data.Common;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Apps;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Platform.Core;

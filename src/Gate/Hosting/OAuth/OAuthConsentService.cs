@@ -147,9 +147,11 @@ internal sealed partial class OAuthConsentService(
     {
         var problem = consent switch
         {
-            { Role: not (AccountRole.Viewer or AccountRole.Operator) } => "The role of an app must be viewer or operator.",
+            { Role: not (AccountRole.Viewer or AccountRole.Operator) } =>
+                "The role of an app must be viewer or operator.",
             { Ceiling: not (Tier.Green or Tier.Yellow) } => "The ceiling of an app must be green or yellow.",
-            { Role: AccountRole.Viewer, Ceiling: not Tier.Green } => "A viewer is read-only: the ceiling must be green.",
+            { Role: AccountRole.Viewer, Ceiling: not Tier.Green } =>
+                "A viewer is read-only: the ceiling must be green.",
             { Days: < 1 or > MaxDays } => $"The expiry must be 1 to {MaxDays} days, or null for none.",
             _ => consent.Scope?.Validate(),
         };

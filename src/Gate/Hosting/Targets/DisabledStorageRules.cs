@@ -1,4 +1,4 @@
-using Jarvis.Operations.Settings;
+using Jarvis.Operations.ProxmoxSettings;
 using Jarvis.Safety;
 
 namespace Jarvis.Gate.Hosting;

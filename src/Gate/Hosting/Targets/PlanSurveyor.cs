@@ -1,5 +1,5 @@
-using Jarvis.Connections.Clusters;
-using Jarvis.Operations.Pickers;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Operations.FormOptions;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
 

@@ -1,5 +1,5 @@
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Home;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Home;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Operations.Guests;
 using Jarvis.Platform.Core;

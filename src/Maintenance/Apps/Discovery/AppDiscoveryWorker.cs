@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
 

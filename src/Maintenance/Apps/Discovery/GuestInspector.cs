@@ -1,6 +1,6 @@
 using System.Text;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 

@@ -1,4 +1,4 @@
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Platform.Demo;
 
 namespace Jarvis.Maintenance.Apps;

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
 
 namespace Jarvis.Maintenance.Apps;

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.Globalization;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Guests;
 using Jarvis.Operations.Networks;
 using Jarvis.Operations.Planning;

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Operations.Planning;
 using Jarvis.Platform.Core;

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
 
@@ -312,9 +312,7 @@ internal sealed class BackupListTools(
     ) =>
         unreadable.Count > 0 && unreadable.Count == cluster.Current.View.Storages.Count(s => s.Name == storage?.Value)
             ? BackupLister
-                .NoReadableStorageError(
-                    unreadable.Select(u => new UnreadableStorage(u.Storage!, u.Reason))
-                )
+                .NoReadableStorageError(unreadable.Select(u => new UnreadableStorage(u.Storage!, u.Reason)))
                 .Detail
             : null;
 

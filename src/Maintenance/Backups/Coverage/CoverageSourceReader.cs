@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Maintenance.Backups;

@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Maintenance.Backups;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Maintenance.Backups;

@@ -1,5 +1,5 @@
-using Jarvis.Connections.Clusters;
-using Jarvis.Operations.Settings;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Operations.ProxmoxSettings;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;

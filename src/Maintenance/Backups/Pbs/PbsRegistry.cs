@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Demo;

@@ -1,9 +1,9 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Planning;
-using Jarvis.Operations.Settings;
+using Jarvis.Operations.ProxmoxSettings;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Search;
 using Jarvis.Proxmox.Wire;

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Maintenance.Updates;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;

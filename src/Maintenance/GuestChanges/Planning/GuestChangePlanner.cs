@@ -1,5 +1,5 @@
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Maintenance.Updates;
 using Jarvis.Operations.Guests;
 using Jarvis.Platform.Core;
@@ -119,7 +119,11 @@ internal sealed class GuestChangePlanner(
     /// Without an ID, it selects and binds the newest change. It binds no file, because the record decides which contents
     /// the files may have and get.
     /// </summary>
-    public async Task<PreparedChangeUndo> PlanUndoAsync(GuestHandle handle, string? id, CancellationToken cancellationToken)
+    public async Task<PreparedChangeUndo> PlanUndoAsync(
+        GuestHandle handle,
+        string? id,
+        CancellationToken cancellationToken
+    )
     {
         var (change, undo) = await store.GetUndoAsync(handle, id, cancellationToken);
         var summary = $"Undo “{change.Title}” inside {handle.DisplayName}";

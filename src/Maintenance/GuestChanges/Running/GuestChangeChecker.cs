@@ -1,7 +1,7 @@
 using System.IO.Enumeration;
 using System.Net;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Maintenance.Updates;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Maintenance.Apps;
 using Jarvis.Maintenance.Updates;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Hosts;
 
 namespace Jarvis.Maintenance.GuestChanges;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Events;
 
 namespace Jarvis.Maintenance.Power;

@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Proxmox.Wire;
 
 namespace Jarvis.Maintenance.Power;
@@ -50,10 +50,8 @@ internal static class SequenceGuests
                 )
         );
 
-    public static Task<LiveGuestStatus> ReadStatusAsync(
-        GuestHandle handle,
-        CancellationToken cancellationToken
-    ) => handle.Client.GetGuestStatusNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);
+    public static Task<LiveGuestStatus> ReadStatusAsync(GuestHandle handle, CancellationToken cancellationToken) =>
+        handle.Client.GetGuestStatusNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);
 
     /// <summary>Whether another guest has taken the VMID since the shutdown.</summary>
     public static async Task<bool> IsReplacedAsync(

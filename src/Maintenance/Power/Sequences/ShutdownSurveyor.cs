@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Nodes;
 using Jarvis.Operations.Planning;
 using Jarvis.Platform.Core;

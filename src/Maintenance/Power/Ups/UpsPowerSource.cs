@@ -1,4 +1,4 @@
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Hosts;
 
 namespace Jarvis.Maintenance.Power;
 

@@ -1,6 +1,6 @@
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Search;
 

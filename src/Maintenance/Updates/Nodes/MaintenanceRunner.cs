@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Operations.Guests;
 using Jarvis.Operations.Nodes;
 using Jarvis.Operations.Planning;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Hosts;
 
 namespace Jarvis.Maintenance.Updates;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 
 namespace Jarvis.Maintenance.Updates;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Safety;
 
 namespace Jarvis.Maintenance.Updates;

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Guests;
 using Jarvis.Operations.Nodes;
 using Jarvis.Safety;

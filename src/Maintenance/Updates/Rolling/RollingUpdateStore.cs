@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Maintenance.Updates;

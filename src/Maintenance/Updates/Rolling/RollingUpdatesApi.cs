@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Maintenance.Updates;

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Maintenance.Watchers;

@@ -1,5 +1,5 @@
 using System.Data.Common;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Monitoring.Problems;
 
 namespace Jarvis.Maintenance.Watchers;

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;

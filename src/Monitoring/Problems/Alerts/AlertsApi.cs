@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Data.Common;
 using System.Security.Claims;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 
 namespace Jarvis.Monitoring.Problems;
 

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 
 namespace Jarvis.Monitoring.Problems;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Operations.Planning;
 using Jarvis.Safety;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Operations.Planning;
 using Jarvis.Safety;
 

@@ -1,5 +1,5 @@
 using System.ComponentModel;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Planning;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Planning;
 using Jarvis.Safety;
 
@@ -37,7 +37,10 @@ internal sealed record AssignmentRequest(
     }
 }
 
-internal sealed record GuestAssignment(IReadOnlyList<PreparedMigration> Migrations, IReadOnlyList<UnmovableGuest> Unmovable);
+internal sealed record GuestAssignment(
+    IReadOnlyList<PreparedMigration> Migrations,
+    IReadOnlyList<UnmovableGuest> Unmovable
+);
 
 /// <summary>Finds a node for each of several guests, so that they fit together.</summary>
 internal sealed class TargetAssigner(TargetResolver resolver)

@@ -18,7 +18,11 @@ internal static class CpuRequirements
         ("x86-64-v4", "avx512bw avx512cd avx512dq avx512f avx512vl"),
     ];
 
-    public static IEnumerable<UnmetRequirement> CheckCount(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home)
+    public static IEnumerable<UnmetRequirement> CheckCount(
+        GuestNeeds guest,
+        NodeCapabilities node,
+        NodeCapabilities? home
+    )
     {
         if (guest.IsVm && guest.Vcpus > node.Cpus)
         {
@@ -32,7 +36,11 @@ internal static class CpuRequirements
         }
     }
 
-    public static IEnumerable<UnmetRequirement> CheckFeatures(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home)
+    public static IEnumerable<UnmetRequirement> CheckFeatures(
+        GuestNeeds guest,
+        NodeCapabilities node,
+        NodeCapabilities? home
+    )
     {
         if (!guest.UsesKvm)
         {

@@ -26,13 +26,21 @@ internal static class GuestRequirements
         new(Requirement.HostResource, HostRequirements.Check),
     ];
 
-    private delegate IEnumerable<UnmetRequirement> Rule(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home);
+    private delegate IEnumerable<UnmetRequirement> Rule(
+        GuestNeeds guest,
+        NodeCapabilities node,
+        NodeCapabilities? home
+    );
 
     /// <summary>Returns the unmet requirements, the certain ones first.</summary>
     /// <param name="guest">The guest.</param>
     /// <param name="node">The node to start it on.</param>
     /// <param name="home">The node that has the guest now, if any.</param>
-    public static IReadOnlyList<UnmetRequirement> Check(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home = null) =>
+    public static IReadOnlyList<UnmetRequirement> Check(
+        GuestNeeds guest,
+        NodeCapabilities node,
+        NodeCapabilities? home = null
+    ) =>
         [
             .. Table
                 .SelectMany(row => CheckRow(row, guest, node, home))
@@ -40,7 +48,12 @@ internal static class GuestRequirements
                 .OrderByDescending(unmet => unmet.IsCertain),
         ];
 
-    private static IEnumerable<UnmetRequirement> CheckRow(Row row, GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home)
+    private static IEnumerable<UnmetRequirement> CheckRow(
+        Row row,
+        GuestNeeds guest,
+        NodeCapabilities node,
+        NodeCapabilities? home
+    )
     {
         foreach (var found in row.Check(guest, node, home))
         {
@@ -59,7 +72,11 @@ internal static class GuestRequirements
             row.Check(guest.Original ?? guest, other, null).Any(unmet => unmet.IsCertain && unmet.Key == key);
     }
 
-    private static IEnumerable<UnmetRequirement> CheckStorages(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home)
+    private static IEnumerable<UnmetRequirement> CheckStorages(
+        GuestNeeds guest,
+        NodeCapabilities node,
+        NodeCapabilities? home
+    )
     {
         var uses = guest
             .Volumes.Where(volume => volume.Storage is not null)
@@ -73,7 +90,11 @@ internal static class GuestRequirements
         }
     }
 
-    private static IEnumerable<UnmetRequirement> CheckMachineVersion(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home)
+    private static IEnumerable<UnmetRequirement> CheckMachineVersion(
+        GuestNeeds guest,
+        NodeCapabilities node,
+        NodeCapabilities? home
+    )
     {
         if (guest.MachineVersion is not { } required)
         {
@@ -94,7 +115,11 @@ internal static class GuestRequirements
         }
     }
 
-    private static IEnumerable<UnmetRequirement> CheckFiles(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home)
+    private static IEnumerable<UnmetRequirement> CheckFiles(
+        GuestNeeds guest,
+        NodeCapabilities node,
+        NodeCapabilities? home
+    )
     {
         foreach (var file in guest.Files)
         {
@@ -123,7 +148,11 @@ internal static class GuestRequirements
         }
     }
 
-    private static IEnumerable<UnmetRequirement> CheckMappings(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home)
+    private static IEnumerable<UnmetRequirement> CheckMappings(
+        GuestNeeds guest,
+        NodeCapabilities node,
+        NodeCapabilities? home
+    )
     {
         foreach (var (key, type, id) in guest.MappedDevices)
         {

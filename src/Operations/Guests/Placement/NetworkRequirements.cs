@@ -16,7 +16,11 @@ internal static class NetworkRequirements
         && FindBridge(node, name) is null
         && node.CanSee($"/sdn/zones/localnetwork/{name}", "SDN.Audit", "SDN.Use");
 
-    public static IEnumerable<UnmetRequirement> CheckBridges(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home)
+    public static IEnumerable<UnmetRequirement> CheckBridges(
+        GuestNeeds guest,
+        NodeCapabilities node,
+        NodeCapabilities? home
+    )
     {
         foreach (var (key, options) in guest.Networks)
         {
@@ -51,7 +55,11 @@ internal static class NetworkRequirements
         }
     }
 
-    public static IEnumerable<UnmetRequirement> CheckOptions(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home)
+    public static IEnumerable<UnmetRequirement> CheckOptions(
+        GuestNeeds guest,
+        NodeCapabilities node,
+        NodeCapabilities? home
+    )
     {
         foreach (var (key, options) in guest.Networks)
         {

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Planning;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
@@ -88,7 +88,11 @@ internal sealed class DiskResizer(ProxmoxTaskRunner taskRunner)
         }
 
         // From version 8, Proxmox resizes a qcow2 image that has snapshots.
-        if (handle.Type is ApiGuestType.Qemu && volume.IsQcow2 && await IsBeforeVersion8Async(handle, cancellationToken))
+        if (
+            handle.Type is ApiGuestType.Qemu
+            && volume.IsQcow2
+            && await IsBeforeVersion8Async(handle, cancellationToken)
+        )
         {
             var snapshots = (
                 await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)

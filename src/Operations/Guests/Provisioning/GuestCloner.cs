@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Networks;
 using Jarvis.Operations.Planning;
 using Jarvis.Proxmox;
@@ -250,7 +250,9 @@ internal static class GuestCloner
             Storage = options.Storage?.Value,
             Pool = options.Pool,
             Format =
-                handle.Type is ApiGuestType.Qemu && targetStorage is not null ? NewDisks.GetFormat(targetStorage) : null,
+                handle.Type is ApiGuestType.Qemu && targetStorage is not null
+                    ? NewDisks.GetFormat(targetStorage)
+                    : null,
         };
         return new(handle, request, UsesNextFreeVmid: newVmid is null, copy, plan);
     }

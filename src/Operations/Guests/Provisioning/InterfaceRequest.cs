@@ -129,7 +129,9 @@ internal sealed partial record InterfaceRequest(
             return value.Replace(current, MacAddress, StringComparison.Ordinal);
         }
 
-        return type is ApiGuestType.Lxc ? NetworkSettings.SetOption(value, "hwaddr", MacAddress) : $"{value}={MacAddress}";
+        return type is ApiGuestType.Lxc
+            ? NetworkSettings.SetOption(value, "hwaddr", MacAddress)
+            : $"{value}={MacAddress}";
     }
 
     private static HashSet<string> GetOptions(InterfaceState state) =>

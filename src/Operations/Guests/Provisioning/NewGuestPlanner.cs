@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Networks;
 using Jarvis.Operations.Planning;
 using Jarvis.Platform.Core;
@@ -118,7 +118,10 @@ internal static class NewGuestPlanner
         spec switch
         {
             { Login.HasCredentials: true } => [],
-            { Type: ApiGuestType.Lxc } => ["Without a password or SSH key, login is possible only from the node's shell."],
+            { Type: ApiGuestType.Lxc } =>
+            [
+                "Without a password or SSH key, login is possible only from the node's shell.",
+            ],
             { Source.IsCloudImage: true } => ["Without a password or SSH key, nobody can log in to the VM."],
             _ => [],
         };

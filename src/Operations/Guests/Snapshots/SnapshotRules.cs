@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
@@ -22,8 +22,7 @@ internal static class SnapshotRules
     ];
 
     /// <summary>Whether every volume on the storage can have snapshots. True if its type is not known.</summary>
-    public static bool HasNativeSnapshots(StorageView storage) =>
-        !TypesWithoutSnapshots.Contains(storage.Type);
+    public static bool HasNativeSnapshots(StorageView storage) => !TypesWithoutSnapshots.Contains(storage.Type);
 
     /// <summary>Explains why a guest's disks cannot have snapshots; null if they can.</summary>
     public static string? FindObstacle(GuestHandle handle, GuestConfig config) =>

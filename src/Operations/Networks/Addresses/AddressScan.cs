@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Planning;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;

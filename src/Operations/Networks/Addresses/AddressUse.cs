@@ -1,5 +1,5 @@
 using System.Net;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Planning;
 using Jarvis.Proxmox.Wire;
 using PhysicalAddress = System.Net.NetworkInformation.PhysicalAddress;

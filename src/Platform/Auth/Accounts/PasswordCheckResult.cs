@@ -21,8 +21,12 @@ public abstract record PasswordCheckResult
     /// Whether the password file or a one-time code was used because the database is unavailable.
     /// </param>
     /// <param name="PasswordChangedAt">When the password was set, or null for an emergency sign-in.</param>
-    public sealed record Success(string User, AccountRole Role, bool Emergency, DateTimeOffset? PasswordChangedAt = null)
-        : PasswordCheckResult
+    public sealed record Success(
+        string User,
+        AccountRole Role,
+        bool Emergency,
+        DateTimeOffset? PasswordChangedAt = null
+    ) : PasswordCheckResult
     {
         /// <summary>
         /// The hash that the password was verified against. Internal, so that the record's string form omits it.

@@ -77,7 +77,11 @@ public sealed class UserService(
     {
         if (
             await store.HasAccountsAsync(cancellationToken)
-            || !await store.AddAsync(CreateAccount(name, AccountRole.Admin, password), onlyIfFirst: true, cancellationToken)
+            || !await store.AddAsync(
+                CreateAccount(name, AccountRole.Admin, password),
+                onlyIfFirst: true,
+                cancellationToken
+            )
         )
         {
             return false;

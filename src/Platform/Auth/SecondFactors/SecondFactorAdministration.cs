@@ -53,7 +53,10 @@ internal sealed class SecondFactorAdministration(
         }
 
         await store.SavePolicyAsync(policy, cancellationToken);
-        var roles = string.Join(", ", Enum.GetValues<AccountRole>().Where(policy.IsRequiredFor).Select(Policies.ForRole));
+        var roles = string.Join(
+            ", ",
+            Enum.GetValues<AccountRole>().Where(policy.IsRequiredFor).Select(Policies.ForRole)
+        );
         events.PostUserEvent(
             "mfa.policy-changed",
             Severity.Warning,

@@ -119,7 +119,8 @@ public sealed partial class SessionService(
         WallTokenReference wall,
         SignInClient client,
         CancellationToken cancellationToken
-    ) => StartAsync($"wall:{name}", AccountRole.Viewer, wall, client, persist: true, ssoEndsAt: null, cancellationToken);
+    ) =>
+        StartAsync($"wall:{name}", AccountRole.Viewer, wall, client, persist: true, ssoEndsAt: null, cancellationToken);
 
     /// <summary>
     /// Rotates a refresh token. During the grace period, the previous token returns the same successor. Any older token

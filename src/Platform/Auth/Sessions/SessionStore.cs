@@ -120,7 +120,10 @@ public sealed class SessionStore(AppDb db)
                 Role = (AccountRole?)account.Role,
                 Wall = wall,
             };
-        return [.. rows.AsEnumerable().Select(row => (ToSession(row.Session, row.Wall), row.Role ?? AccountRole.Viewer))];
+        return
+        [
+            .. rows.AsEnumerable().Select(row => (ToSession(row.Session, row.Wall), row.Role ?? AccountRole.Viewer)),
+        ];
     }
 
     private static StoredSession ToSession(SessionEntity row, WallTokenEntity? wall) =>

@@ -82,7 +82,9 @@ public sealed class WallTokenStore(AppDb db, TimeProvider time) : IDelegatedAcce
     /// <summary>Returns the user's links. One without an owner counts for each administrator who can have created it.</summary>
     internal static IQueryable<WallTokenEntity> QueryOwned(AppDbContext context, string user)
     {
-        var admins = context.Set<AccountEntity>().Where(account => account.Name == user && account.Role == AccountRole.Admin);
+        var admins = context
+            .Set<AccountEntity>()
+            .Where(account => account.Name == user && account.Role == AccountRole.Admin);
         return context
             .Set<WallTokenEntity>()
             .Where(e => e.Owner == user || (e.Owner == null && admins.Any(admin => admin.CreatedAt <= e.CreatedAt)));

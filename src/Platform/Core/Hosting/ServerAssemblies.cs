@@ -9,7 +9,7 @@ internal static class ServerAssemblies
     public static IReadOnlyList<Assembly> All { get; } =
     [
         Assembly.Load("Jarvis.Platform"),
-        Assembly.Load("Jarvis.Connections"),
+        Assembly.Load("Jarvis.Integrations"),
         Assembly.Load("Jarvis.Operations"),
         Assembly.Load("Jarvis.Monitoring"),
         Assembly.Load("Jarvis.Maintenance"),

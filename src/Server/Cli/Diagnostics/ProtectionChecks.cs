@@ -1,6 +1,6 @@
 using System.Data.Common;
-using Jarvis.Connections.Clusters;
 using Jarvis.Gate.Hosting;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Cli;

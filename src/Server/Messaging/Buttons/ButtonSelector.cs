@@ -1,5 +1,5 @@
-using Jarvis.Connections.Notifications;
 using Jarvis.Gate.Hosting;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
 

@@ -1,6 +1,6 @@
 using System.Data.Common;
-using Jarvis.Connections.Notifications;
 using Jarvis.Gate.Hosting;
+using Jarvis.Integrations.Notifications;
 
 namespace Jarvis.Server.Messaging;
 

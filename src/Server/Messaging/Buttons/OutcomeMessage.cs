@@ -1,4 +1,4 @@
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Safety;
 
 namespace Jarvis.Server.Messaging;

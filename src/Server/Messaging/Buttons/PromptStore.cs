@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 

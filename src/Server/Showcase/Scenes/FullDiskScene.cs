@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Operations.Planning;
 using Jarvis.Platform.Core;

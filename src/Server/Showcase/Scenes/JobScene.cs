@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Jarvis.Automation.Jobs;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Planning;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Demo;

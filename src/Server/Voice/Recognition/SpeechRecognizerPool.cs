@@ -1,6 +1,6 @@
 using System.Text;
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 
 namespace Jarvis.Server.Voice;
 

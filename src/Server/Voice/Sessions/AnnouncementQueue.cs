@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 
 namespace Jarvis.Server.Voice;
 

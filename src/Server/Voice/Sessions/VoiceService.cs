@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Security.Claims;
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
 using Microsoft.Extensions.Options;

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Voice;

@@ -27,7 +27,12 @@ internal static partial class EndpointTable
             ),
             Get("/cluster/ha/status/current", Audit, "", SimulatedHaApi.Current),
             Get("/cluster/ha/status/manager_status", Audit, "", SimulatedHaApi.ManagerStatus),
-            Post("/cluster/ha/status/disarm-ha", "/ Sys.Console", "resource-mode:enum(freeze|ignore)", SimulatedHaApi.Disarm),
+            Post(
+                "/cluster/ha/status/disarm-ha",
+                "/ Sys.Console",
+                "resource-mode:enum(freeze|ignore)",
+                SimulatedHaApi.Disarm
+            ),
             Post("/cluster/ha/status/arm-ha", "/ Sys.Console", "", SimulatedHaApi.Arm),
             Get("/cluster/ha/resources", Audit, "type?:enum(ct|vm)", SimulatedHaApi.List),
             Post(

@@ -24,7 +24,12 @@ internal static partial class EndpointTable
                 "forceStop?:boolean timeout?:integer(0..)",
                 SimulatedPowerApi.Shutdown
             ),
-            Post("/nodes/{node}/lxc/{vmid}/status/reboot", GuestPower, "timeout?:integer(0..)", SimulatedPowerApi.Reboot),
+            Post(
+                "/nodes/{node}/lxc/{vmid}/status/reboot",
+                GuestPower,
+                "timeout?:integer(0..)",
+                SimulatedPowerApi.Reboot
+            ),
             Post("/nodes/{node}/lxc/{vmid}/status/suspend", GuestPower, "", SimulatedPowerApi.Suspend),
             Post("/nodes/{node}/lxc/{vmid}/status/resume", GuestPower, "", SimulatedPowerApi.Resume),
             Get("/nodes/{node}/lxc/{vmid}/config", GuestAudit, "current?:boolean snapshot?", ConfigApi.Read),

@@ -28,7 +28,12 @@ internal static partial class EndpointTable
                 "forceStop?:boolean keepActive?:boolean skiplock?:boolean timeout?:integer(0..)",
                 SimulatedPowerApi.Shutdown
             ),
-            Post("/nodes/{node}/qemu/{vmid}/status/reboot", GuestPower, "timeout?:integer(0..)", SimulatedPowerApi.Reboot),
+            Post(
+                "/nodes/{node}/qemu/{vmid}/status/reboot",
+                GuestPower,
+                "timeout?:integer(0..)",
+                SimulatedPowerApi.Reboot
+            ),
             Post("/nodes/{node}/qemu/{vmid}/status/reset", GuestPower, "skiplock?:boolean", SimulatedPowerApi.Reset),
             Post(
                 "/nodes/{node}/qemu/{vmid}/status/suspend",

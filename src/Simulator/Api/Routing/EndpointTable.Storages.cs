@@ -69,7 +69,12 @@ internal static partial class EndpointTable
                 "prune-backups? type?:enum(qemu|lxc) vmid?:vmid",
                 ContentApi.Prune
             ),
-            Get("/nodes/{node}/storage/{storage}/file-restore/list", "all", "filepath volume", SimulatedFileRestoreApi.List),
+            Get(
+                "/nodes/{node}/storage/{storage}/file-restore/list",
+                "all",
+                "filepath volume",
+                SimulatedFileRestoreApi.List
+            ),
             Get(
                 "/nodes/{node}/storage/{storage}/file-restore/download",
                 "all",

@@ -138,7 +138,11 @@ internal static partial class ReplicationApi
     }
 
     /// <summary>Before <paramref name="filteredSince"/>, one job of a guest that the caller cannot see fails the whole list.</summary>
-    private static List<VirtualReplicationJob> FilterVisible(ApiCall call, IEnumerable<VirtualReplicationJob> jobs, int filteredSince)
+    private static List<VirtualReplicationJob> FilterVisible(
+        ApiCall call,
+        IEnumerable<VirtualReplicationJob> jobs,
+        int filteredSince
+    )
     {
         List<VirtualReplicationJob> visible = [];
         foreach (var job in jobs)

@@ -100,7 +100,12 @@ internal static class TokensApi
         }
     }
 
-    private static void WriteCreatedToken(Utf8JsonWriter json, VirtualAccount owner, VirtualApiToken token, string value)
+    private static void WriteCreatedToken(
+        Utf8JsonWriter json,
+        VirtualAccount owner,
+        VirtualApiToken token,
+        string value
+    )
     {
         json.WriteStartObject();
         json.WriteString("full-tokenid"u8, $"{owner.Id}!{token.Id}");

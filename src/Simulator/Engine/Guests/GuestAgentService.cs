@@ -212,7 +212,11 @@ internal sealed class GuestAgentService(VirtualCluster cluster)
         {
             new("lo", "00:00:00:00:00:00", [new("127.0.0.1", 8, false), new("::1", 128, true)], 48_000, 48_000),
         };
-        var linkLocal = new VirtualGuestAddress("fe80::be24:11ff:fe" + mac[9..11] + ":" + mac[12..14] + mac[15..17], 64, true);
+        var linkLocal = new VirtualGuestAddress(
+            "fe80::be24:11ff:fe" + mac[9..11] + ":" + mac[12..14] + mac[15..17],
+            64,
+            true
+        );
         interfaces.Add(
             new(
                 name,

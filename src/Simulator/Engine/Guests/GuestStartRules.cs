@@ -38,7 +38,10 @@ internal sealed partial class GuestStartRules(VirtualCluster cluster, VirtualGue
 
     private IEnumerable<StartError> CheckFiles(Dictionary<string, string> config)
     {
-        var drives = config.Select(setting => VirtualGuestDisk.Parse(setting.Key, setting.Value)).OfType<VirtualGuestDisk>().ToList();
+        var drives = config
+            .Select(setting => VirtualGuestDisk.Parse(setting.Key, setting.Value))
+            .OfType<VirtualGuestDisk>()
+            .ToList();
         if (drives.Exists(drive => drive.IsCloudInit) && config.TryGetValue("cicustom", out var custom))
         {
             foreach (var file in custom.Split(',').Select(part => part.Split('=')[^1]).Where(IsMissing))

@@ -150,7 +150,8 @@ internal sealed class VirtualGuestConfig
         return result;
     }
 
-    public IEnumerable<VirtualGuestDisk> Disks() => values.Select(v => VirtualGuestDisk.Parse(v.Key, v.Value)).OfType<VirtualGuestDisk>();
+    public IEnumerable<VirtualGuestDisk> Disks() =>
+        values.Select(v => VirtualGuestDisk.Parse(v.Key, v.Value)).OfType<VirtualGuestDisk>();
 
     public string Render()
     {

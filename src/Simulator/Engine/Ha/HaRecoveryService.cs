@@ -83,7 +83,8 @@ internal sealed class HaRecoveryService(VirtualCluster cluster)
         return true;
     }
 
-    private static bool IsActive(VirtualHaResource resource) => resource.State is not ("stopped" or "disabled" or "queued");
+    private static bool IsActive(VirtualHaResource resource) =>
+        resource.State is not ("stopped" or "disabled" or "queued");
 
     private void Start(VirtualHaResource resource, VirtualGuest guest, PendingStart start)
     {

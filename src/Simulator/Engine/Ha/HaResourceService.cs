@@ -97,8 +97,13 @@ internal sealed class HaResourceService(VirtualCluster cluster)
             Node = guest.Node,
         };
 
-    public string RequestState(VirtualGuest guest, VirtualHaResource resource, string state, string type, string user) =>
-        cluster.Tasks.Launch(cluster.GetLiveNode(guest.Node), type, VirtualGuest.FormatVmId(guest.VmId), user, run =>
+    public string RequestState(
+        VirtualGuest guest,
+        VirtualHaResource resource,
+        string state,
+        string type,
+        string user
+    ) => cluster.Tasks.Launch(cluster.GetLiveNode(guest.Node), type, VirtualGuest.FormatVmId(guest.VmId), user, run =>
         {
             run.Log($"Requesting HA {(state == "started" ? "start" : "stop")} for {guest.TypeLabel} {guest.VmId}");
             run.After(cluster.Random.NextDuration(.5, 1.1), () =>

@@ -97,7 +97,8 @@ internal sealed class VirtualStorage
     public VirtualStorageVolume? Find(string volid, string node) =>
         volumes.Find(v => v.VolId == volid && (v.Node is null || v.Node == node));
 
-    public IEnumerable<VirtualStorageVolume> GetVolumesOn(string node) => volumes.Where(v => v.Node is null || v.Node == node);
+    public IEnumerable<VirtualStorageVolume> GetVolumesOn(string node) =>
+        volumes.Where(v => v.Node is null || v.Node == node);
 
     public void Add(VirtualStorageVolume volume)
     {

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Consistency;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine;
 using Microsoft.Extensions.DependencyInjection;

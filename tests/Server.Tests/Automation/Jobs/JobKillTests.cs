@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Server.Cli;
 using Jarvis.Simulator;
 using static Jarvis.Server.Tests.Automation.Jobs.JobTestSupport;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Gate.Hosting;

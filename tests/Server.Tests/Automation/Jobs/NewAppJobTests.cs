@@ -2,11 +2,11 @@ using System.Text.Json;
 using Jarvis.Automation.Jobs;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
-using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 using static Jarvis.Server.Tests.Automation.Jobs.JobTestSupport;
+using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
 namespace Jarvis.Server.Tests.Automation.Jobs;
 

@@ -4,8 +4,8 @@ using Jarvis.Automation.Schedules;
 using Jarvis.Monitoring.Reports;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
-using Jarvis.Server.Tests.Connections.Clusters;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Clusters;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

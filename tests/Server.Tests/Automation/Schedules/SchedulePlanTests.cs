@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using static Jarvis.Server.Tests.Automation.Schedules.ScheduleTestSupport;
 

@@ -1,5 +1,5 @@
 using Jarvis.Automation.Schedules;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Operations;
 

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Automation.Schedules;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Operations.Guests;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Events;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,5 +1,5 @@
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Gate.Hosting;

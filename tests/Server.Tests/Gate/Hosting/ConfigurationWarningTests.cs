@@ -1,6 +1,6 @@
 using System.Net;
-using Jarvis.Connections.Clusters;
 using Jarvis.Gate.Hosting;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Safety;
 using Jarvis.Server.Tests.Server.Cli;
 using Jarvis.Simulator;

@@ -1,9 +1,9 @@
 using System.Text;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
 using Jarvis.Gate.Hosting;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

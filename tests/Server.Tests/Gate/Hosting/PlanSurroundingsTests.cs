@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Connections.Clusters;
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Integrations.Clusters;
+using Jarvis.Server.Tests.Integrations.Hosts;
 using Jarvis.Server.Tests.Maintenance.Apps;
 using Jarvis.Server.Tests.Maintenance.Updates;
 using Jarvis.Server.Tests.Operations;

@@ -2,7 +2,7 @@ using System.Net;
 using System.Reflection;
 using Jarvis.Assistant.Chat;
 using Jarvis.Automation.Schedules;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
 using Jarvis.Server.Mcp;

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Jarvis.Connections.Notifications;
 using Jarvis.Gate.Hosting;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Platform.Events;
 using Jarvis.Safety;
 using Jarvis.Server.Tests.Platform.Events;

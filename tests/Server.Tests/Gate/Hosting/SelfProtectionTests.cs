@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,7 +1,7 @@
 using System.Net;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Notifications;
 using Jarvis.Gate.Hosting;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Platform.Events;
 using Jarvis.Safety;
 using Jarvis.Server.Tests.Operations;

@@ -1,5 +1,5 @@
 using System.Net;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Events;
 using Jarvis.Safety;

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Maintenance.Apps;
 using Jarvis.Monitoring.Problems;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Tests.Monitoring.Problems;
 using Microsoft.Extensions.DependencyInjection;
 

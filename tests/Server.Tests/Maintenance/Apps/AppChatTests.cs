@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Maintenance.Apps;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Scenarios;
 

@@ -1,9 +1,9 @@
 using System.Net;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Maintenance.Apps;
 using Jarvis.Platform.Core;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

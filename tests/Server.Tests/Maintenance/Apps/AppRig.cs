@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Apps;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;

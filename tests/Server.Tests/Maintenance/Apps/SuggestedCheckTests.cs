@@ -2,8 +2,8 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Maintenance.Apps;
 using Jarvis.Platform.Auth;
-using Jarvis.Server.Tests.Connections.Clusters;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Clusters;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Maintenance.Capacity;

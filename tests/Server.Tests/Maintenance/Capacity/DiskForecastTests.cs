@@ -1,7 +1,7 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Capacity;
 using Jarvis.Monitoring.Problems;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Monitoring.Problems;
 
 namespace Jarvis.Server.Tests.Maintenance.Capacity;

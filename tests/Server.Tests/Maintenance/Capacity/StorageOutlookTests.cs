@@ -1,7 +1,7 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Capacity;
-using Jarvis.Server.Tests.Connections.Clusters;
-using static Jarvis.Server.Tests.Connections.Clusters.Readings;
+using Jarvis.Server.Tests.Integrations.Clusters;
+using static Jarvis.Server.Tests.Integrations.Clusters.Readings;
 
 namespace Jarvis.Server.Tests.Maintenance.Capacity;
 

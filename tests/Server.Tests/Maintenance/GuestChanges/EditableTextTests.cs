@@ -1,6 +1,6 @@
 using System.Text;
 using CsCheck;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Maintenance.GuestChanges;
 using Jarvis.Safety;
 

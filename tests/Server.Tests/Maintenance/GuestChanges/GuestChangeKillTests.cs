@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Maintenance.GuestChanges;
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Integrations.Hosts;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.Server.Cli;
 using Jarvis.Simulator;

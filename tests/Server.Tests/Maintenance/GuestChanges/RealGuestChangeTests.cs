@@ -2,7 +2,7 @@ using System.Net;
 using System.Text;
 using Jarvis.Maintenance.GuestChanges;
 using Jarvis.Server.Tests.Automation.Jobs;
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Integrations.Hosts;
 using Jarvis.Server.Tests.Operations;
 using static Jarvis.Server.Tests.Maintenance.GuestChanges.GuestChangeSupport;
 

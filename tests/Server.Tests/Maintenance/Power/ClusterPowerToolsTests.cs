@@ -1,5 +1,5 @@
 using System.Net;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Power;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;

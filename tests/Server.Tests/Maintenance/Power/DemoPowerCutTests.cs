@@ -1,7 +1,7 @@
 using System.Net;
 using Jarvis.Maintenance.Power;
 using Jarvis.Platform.Demo;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

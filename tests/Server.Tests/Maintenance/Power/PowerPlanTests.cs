@@ -1,7 +1,7 @@
 using System.Net;
 using Jarvis.Maintenance.Power;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine;
 using Microsoft.Extensions.DependencyInjection;

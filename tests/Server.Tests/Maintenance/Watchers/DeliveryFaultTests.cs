@@ -1,4 +1,4 @@
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Maintenance.Watchers.WatcherRig;

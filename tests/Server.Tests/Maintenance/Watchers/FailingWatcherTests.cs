@@ -1,4 +1,4 @@
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Maintenance.Watchers;
 using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,5 +1,5 @@
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Maintenance.Watchers;

@@ -2,11 +2,11 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Maintenance.Watchers;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Server.Cli;
 using Microsoft.Extensions.DependencyInjection;
 

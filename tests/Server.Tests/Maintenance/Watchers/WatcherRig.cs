@@ -1,12 +1,12 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Watchers;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Jarvis.Server.Tests.Connections.Clusters;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Clusters;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Tests.Server.Cli;
 using Jarvis.Simulator;
 using Microsoft.AspNetCore.Builder;

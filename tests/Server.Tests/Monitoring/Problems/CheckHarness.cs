@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection;

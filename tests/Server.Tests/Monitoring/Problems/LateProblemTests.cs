@@ -1,7 +1,7 @@
 using System.Net;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Monitoring.Problems;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Notifications;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;
 

@@ -2,11 +2,11 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
-using Jarvis.Server.Tests.Connections.Notifications;
 using Jarvis.Server.Tests.Consistency;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;

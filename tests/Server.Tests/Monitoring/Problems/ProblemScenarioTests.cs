@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Monitoring.Problems;
-using Jarvis.Server.Tests.Connections.Notifications;
 using Jarvis.Server.Tests.Consistency;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

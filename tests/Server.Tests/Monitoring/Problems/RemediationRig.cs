@@ -1,12 +1,12 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Assistant.Investigation;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
-using Jarvis.Server.Tests.Connections.Clusters;
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Integrations.Clusters;
+using Jarvis.Server.Tests.Integrations.Hosts;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.Server.Cli;
 using Jarvis.Simulator;

@@ -1,4 +1,4 @@
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Notifications;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;
 

@@ -1,5 +1,5 @@
 using Jarvis.Monitoring.Problems;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;
 

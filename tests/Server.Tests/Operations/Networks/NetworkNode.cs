@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Operations.Networks;
 using Jarvis.Safety;
 using Jarvis.Server.Tests.RealPrograms;

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Operations.Networks;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Operations.Networks;

@@ -1,12 +1,12 @@
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Maintenance.Updates;
 using Jarvis.Operations.Nodes;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Connections.Clusters;
 using Jarvis.Server.Tests.Gate.Hosting;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 
 namespace Jarvis.Server.Tests.Operations.Nodes;
 

@@ -1,12 +1,12 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Notifications;
 using Jarvis.Gate.Hosting;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Operations.Nodes;
 using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Maintenance.Power;
 using Jarvis.Simulator;
 using Jarvis.Simulator.Engine;

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Connections.Clusters;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 
 namespace Jarvis.Server.Tests.Operations.Nodes;
 

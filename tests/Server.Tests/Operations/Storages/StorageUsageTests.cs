@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Guests;
 using Jarvis.Operations.Storages;
 using Microsoft.Extensions.DependencyInjection;

@@ -76,7 +76,11 @@ public sealed class AccessTests(SharedServers shared) : IClassFixture<SharedServ
     [InlineData(AccountRole.Admin, "viewer", HttpStatusCode.OK)]
     [InlineData(AccountRole.Admin, "operator", HttpStatusCode.OK)]
     [InlineData(AccountRole.Admin, "admin", HttpStatusCode.OK)]
-    public async Task Role_satisfies_its_own_policy_and_lower_ones(AccountRole role, string policy, HttpStatusCode expected)
+    public async Task Role_satisfies_its_own_policy_and_lower_ones(
+        AccountRole role,
+        string policy,
+        HttpStatusCode expected
+    )
     {
         var server = await shared.GetAsync(StartWithEveryRoleAsync);
         var session = await server.SignInAsync(GetAccountName(role), "some password");

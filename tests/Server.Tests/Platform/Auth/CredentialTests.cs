@@ -139,7 +139,13 @@ public sealed class CredentialTests
 
         await server
             .Services.GetRequiredService<SessionService>()
-            .StartSsoAsync("ada", AccountRole.Admin, server.Time.GetUtcNow().AddHours(12), new("::1", ""), Cancellation);
+            .StartSsoAsync(
+                "ada",
+                AccountRole.Admin,
+                server.Time.GetUtcNow().AddHours(12),
+                new("::1", ""),
+                Cancellation
+            );
         Assert.Equal((true, true, true), await ada.TryAsync());
     }
 

@@ -36,7 +36,15 @@ public sealed class RestoreAccessTests : IDisposable
         var admin = await server.SignInAsync();
         var backup = await BackUpAsync(server);
         var lab = new AccessScope { Pools = ["lab"] };
-        await users.UpdateAsync("ada", AccountRole.Viewer, NewPassword, new(lab), keepAccess: false, "admin", Cancellation);
+        await users.UpdateAsync(
+            "ada",
+            AccountRole.Viewer,
+            NewPassword,
+            new(lab),
+            keepAccess: false,
+            "admin",
+            Cancellation
+        );
         await users.RemoveAsync("vera", "admin", takeWallLinks: false, Cancellation);
         await server.DisposeAsync();
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Server.Evaluation;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Server.Cli;

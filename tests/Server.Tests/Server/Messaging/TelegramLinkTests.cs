@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using Jarvis.Platform.Auth;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Server.Messaging.TelegramRig;
 

@@ -102,9 +102,9 @@ public sealed partial class SetupTests
                 password = "short",
             }
         );
-        var errors = (await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", invalid)).GetProperty(
-            "errors"
-        );
+        var errors = (
+            await ProblemResponse.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", invalid)
+        ).GetProperty("errors");
         Assert.Equal(["password", "user"], errors.EnumerateObject().Select(e => e.Name).Order(StringComparer.Ordinal));
         using var valid = await server.SendAsync(
             HttpMethod.Post,

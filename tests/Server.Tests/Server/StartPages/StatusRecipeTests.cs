@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Power;
 using Jarvis.Server.StartPages;
 using Jarvis.Server.Tests.Assistant.Chat;

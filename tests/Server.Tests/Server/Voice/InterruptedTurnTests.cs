@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Integrations.Hosts;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Voice;
 

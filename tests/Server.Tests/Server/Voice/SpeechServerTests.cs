@@ -1,4 +1,4 @@
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Voice;
 using Microsoft.Extensions.DependencyInjection;

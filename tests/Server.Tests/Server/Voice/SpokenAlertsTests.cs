@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Voice;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Jarvis.Assistant.Chat;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Voice;
 using MessagePack;

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 
 namespace Jarvis.Assistant.Chat;
 

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 
 namespace Jarvis.Assistant.Chat;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Assistant.Chat;

@@ -1,5 +1,5 @@
 using System.Collections.Frozen;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
 using NetworkInterface = Jarvis.Proxmox.Wire.NetworkInterface;
 

@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using static Jarvis.Assistant.Investigation.Measurement;
 
 namespace Jarvis.Assistant.Investigation;

@@ -1,5 +1,5 @@
 using System.Net;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using static Jarvis.Assistant.Investigation.Measurement;
 
 namespace Jarvis.Assistant.Investigation;

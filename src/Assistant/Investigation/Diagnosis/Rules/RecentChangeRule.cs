@@ -160,7 +160,8 @@ internal static partial class RecentChangeRule
             )
             : IsWithin(fault, change, DelayedEffect);
 
-    private static bool IsWithin(FaultCase fault, ChangeEntry change, TimeSpan period) => fault.At - change.At <= period;
+    private static bool IsWithin(FaultCase fault, ChangeEntry change, TimeSpan period) =>
+        fault.At - change.At <= period;
 
     private static IEnumerable<ChangedSetting> GetGuestSettings(FaultCase fault, ChangeEntry change, TimeSpan period) =>
         change.Kind is ChangeEntryKind.GuestConfig

@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Assistant.Investigation;
@@ -175,7 +175,12 @@ internal static class SpaceRules
         device.Length == 0 || message.Split(' ').Any(word => word == device || word == $"{device}-tpool");
 
     /// <summary>vzdump removes its partial archive, so the storage's usage afterwards says nothing about the failure.</summary>
-    private static RuleMatch DescribeLargeBackup(FaultCase fault, StorageFacts storage, long free, DiagnosisEvidence line)
+    private static RuleMatch DescribeLargeBackup(
+        FaultCase fault,
+        StorageFacts storage,
+        long free,
+        DiagnosisEvidence line
+    )
     {
         var size = fault.Guest?.DiskBytes is { } bytes ? $", and {fault.Guest} holds up to {Sizes.Format(bytes)}" : "";
         return new(
@@ -218,7 +223,12 @@ internal static class SpaceRules
     public static double GetUsage(FaultCase fault, StorageFacts storage) =>
         Math.Max(storage.UsedPercent ?? 0, FindPool(fault, storage) is { } pool ? GetUsage(pool) : 0);
 
-    private static RuleMatch Describe(FaultCase fault, StorageFacts? storage, List<DiagnosisEvidence> evidence, bool isThin)
+    private static RuleMatch Describe(
+        FaultCase fault,
+        StorageFacts? storage,
+        List<DiagnosisEvidence> evidence,
+        bool isThin
+    )
     {
         var pool = FindPool(fault, storage);
         if (pool is not null)

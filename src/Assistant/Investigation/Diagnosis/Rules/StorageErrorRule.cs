@@ -1,5 +1,5 @@
 using System.Collections.Frozen;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 
 namespace Jarvis.Assistant.Investigation;
 

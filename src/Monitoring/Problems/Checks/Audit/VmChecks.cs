@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using static Jarvis.Monitoring.Problems.AuditCheck;
 
 namespace Jarvis.Monitoring.Problems;

@@ -1,5 +1,5 @@
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Proxmox;
 
 namespace Jarvis.Monitoring.Problems;

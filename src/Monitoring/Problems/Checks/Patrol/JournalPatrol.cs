@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Monitoring.Problems;

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Events;
 using Microsoft.Extensions.Options;
 

@@ -2,7 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
 

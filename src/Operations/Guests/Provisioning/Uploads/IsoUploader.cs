@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;

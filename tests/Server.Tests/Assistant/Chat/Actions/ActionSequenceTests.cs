@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Time.Testing;
 

@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Assistant.Chat;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,6 +1,6 @@
 using Jarvis.Assistant.Investigation;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Hosts;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
 

@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Server.Tests.Consistency;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.LanguageModels;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
 

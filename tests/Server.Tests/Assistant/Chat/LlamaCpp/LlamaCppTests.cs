@@ -2,8 +2,8 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Safety;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Jarvis.Assistant.Chat;
-using Jarvis.Server.Tests.Connections.LanguageModels;
+using Jarvis.Server.Tests.Integrations.LanguageModels;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;

@@ -1,5 +1,5 @@
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
 

@@ -3,7 +3,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

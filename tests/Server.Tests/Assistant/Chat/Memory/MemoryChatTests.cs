@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Search;
 using Jarvis.Safety;
 using Jarvis.Server.Tests.Platform.Search;

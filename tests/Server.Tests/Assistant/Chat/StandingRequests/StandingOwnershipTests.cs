@@ -79,7 +79,8 @@ public sealed class StandingOwnershipTests
         await using var rig = await StandingRig.StartAsync();
         var bob = await rig.AddBobAsync();
         await rig.SetAsync(new { condition = "memory_above", guest = 103 }, bob);
-        await rig.Get<UserService>().SetAccessAsync("bob", AccountRole.Operator, Pool, "admin", StandingRig.Cancellation);
+        await rig.Get<UserService>()
+            .SetAccessAsync("bob", AccountRole.Operator, Pool, "admin", StandingRig.Cancellation);
         await rig.FaultAsync("guest-load", "103", ("memory", "94"));
         Assert.EndsWith(
             "or is outside your access.",

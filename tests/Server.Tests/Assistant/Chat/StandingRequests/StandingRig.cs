@@ -3,7 +3,7 @@ using System.Text.Json;
 using Jarvis.Assistant.Chat;
 using Jarvis.Platform.Auth;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -64,7 +64,8 @@ internal sealed class StandingRig(LlmRig chat, FakeWebhookServer phone) : IAsync
 
     public async Task<string> AddBobAsync(AccessScope? scope = null)
     {
-        await Get<UserService>().AddAsync("bob", AccountRole.Operator, TestServer.Password, "admin", scope, Cancellation);
+        await Get<UserService>()
+            .AddAsync("bob", AccountRole.Operator, TestServer.Password, "admin", scope, Cancellation);
         return (await Tools.Cluster.Server.SignInAsync("bob")).Access;
     }
 

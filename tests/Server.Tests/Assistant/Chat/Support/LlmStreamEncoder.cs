@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
 

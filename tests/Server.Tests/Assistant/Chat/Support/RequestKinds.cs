@@ -1,5 +1,5 @@
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Server.Tests.Compatibility;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.DependencyInjection;

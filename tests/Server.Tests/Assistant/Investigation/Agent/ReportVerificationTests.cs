@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Jarvis.Assistant.Investigation;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 
 namespace Jarvis.Server.Tests.Assistant.Investigation;
 

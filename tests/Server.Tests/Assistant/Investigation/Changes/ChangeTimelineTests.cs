@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Assistant.Investigation;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Safety;
 using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Server.Tests.Operations;

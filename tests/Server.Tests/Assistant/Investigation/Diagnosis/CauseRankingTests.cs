@@ -1,5 +1,5 @@
 using Jarvis.Assistant.Investigation;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Apps;
 
 namespace Jarvis.Server.Tests.Assistant.Investigation;

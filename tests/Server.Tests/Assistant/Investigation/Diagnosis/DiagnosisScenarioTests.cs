@@ -1,6 +1,6 @@
 using Jarvis.Assistant.Investigation;
 using Jarvis.Bench.Scoring;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Proxmox.Wire;
 
 namespace Jarvis.Server.Tests.Assistant.Investigation;

@@ -1,5 +1,5 @@
 using Jarvis.Assistant.Investigation;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Server.Tests.Assistant.Chat;
 
 namespace Jarvis.Server.Tests.Assistant.Investigation;

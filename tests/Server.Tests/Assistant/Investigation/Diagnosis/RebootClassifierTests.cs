@@ -1,5 +1,5 @@
 using Jarvis.Assistant.Investigation;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 
 namespace Jarvis.Server.Tests.Assistant.Investigation;
 

@@ -185,7 +185,12 @@ public sealed class OAuthGrantTests
         Assert.Equal(HttpStatusCode.NoContent, await RevokeAsync(server, owner, id));
     }
 
-    private static async Task<string> AddUserAsync(TestServer server, string name, AccountRole role, AccessScope? scope = null)
+    private static async Task<string> AddUserAsync(
+        TestServer server,
+        string name,
+        AccountRole role,
+        AccessScope? scope = null
+    )
     {
         await server.AddAccountAsync(name, role, TestServer.Password);
         await server

@@ -1,5 +1,5 @@
 using System.Net;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Safety;
 
 namespace Jarvis.Server.Tests.Gate.Hosting;

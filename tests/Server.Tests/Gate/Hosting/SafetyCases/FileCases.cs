@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Integrations.Hosts;
 
 namespace Jarvis.Server.Tests.Gate.Hosting;
 

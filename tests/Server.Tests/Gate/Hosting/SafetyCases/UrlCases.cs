@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Integrations.Hosts;
 using Jarvis.Server.Tests.Platform.WebAccess;
 using Microsoft.AspNetCore.Http;
 

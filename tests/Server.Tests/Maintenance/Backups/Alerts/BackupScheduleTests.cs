@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;

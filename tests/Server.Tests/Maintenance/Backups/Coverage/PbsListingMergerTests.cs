@@ -1,6 +1,6 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Backups;
-using static Jarvis.Server.Tests.Connections.Clusters.Readings;
+using static Jarvis.Server.Tests.Integrations.Clusters.Readings;
 
 namespace Jarvis.Server.Tests.Maintenance.Backups;
 

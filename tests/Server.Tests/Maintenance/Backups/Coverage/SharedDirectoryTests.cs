@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 
 namespace Jarvis.Server.Tests.Maintenance.Backups;
 

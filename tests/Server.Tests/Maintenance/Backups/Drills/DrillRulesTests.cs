@@ -1,5 +1,5 @@
 using System.Reflection;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Proxmox;
 
@@ -44,8 +44,11 @@ public sealed class DrillRulesTests
     [InlineData(ApiGuestType.Lxc, "entrypoint: /app serve", "the network")]
     [InlineData(ApiGuestType.Lxc, "lxc.idmap: u 0 100000 1000", "lxc.idmap")]
     [InlineData(ApiGuestType.Lxc, "mp0: /tank/media,mp=/media", null)]
-    public void Copy_that_lacks_a_part_of_the_original_may_not_boot(ApiGuestType type, string config, string? missing) =>
-        Assert.Equal(missing, DrillIsolation.FindMissingDependency(Parse(config), type, ranCommand: false));
+    public void Copy_that_lacks_a_part_of_the_original_may_not_boot(
+        ApiGuestType type,
+        string config,
+        string? missing
+    ) => Assert.Equal(missing, DrillIsolation.FindMissingDependency(Parse(config), type, ranCommand: false));
 
     [Theory]
     [InlineData("vma: restore failed - short vma extent (1 < 2)", RestoreDrillResult.Failed)]

@@ -1,9 +1,9 @@
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
-using static Jarvis.Server.Tests.Connections.Clusters.Readings;
+using static Jarvis.Server.Tests.Integrations.Clusters.Readings;
 
 namespace Jarvis.Server.Tests.Maintenance.Backups;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Maintenance.Backups;
 
 namespace Jarvis.Server.Tests.Maintenance.Backups;

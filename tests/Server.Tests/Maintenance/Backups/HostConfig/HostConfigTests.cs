@@ -2,12 +2,12 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Connections.Hosts;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Hosts;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Platform.Core;
-using Jarvis.Server.Tests.Connections.Clusters;
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Integrations.Clusters;
+using Jarvis.Server.Tests.Integrations.Hosts;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Maintenance.Backups;

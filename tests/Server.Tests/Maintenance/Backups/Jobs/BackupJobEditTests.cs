@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Safety;
-using static Jarvis.Server.Tests.Connections.Clusters.Readings;
+using static Jarvis.Server.Tests.Integrations.Clusters.Readings;
 
 namespace Jarvis.Server.Tests.Maintenance.Backups;
 

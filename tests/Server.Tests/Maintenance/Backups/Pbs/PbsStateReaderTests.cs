@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Net;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Proxmox;
 using Jarvis.Simulator;

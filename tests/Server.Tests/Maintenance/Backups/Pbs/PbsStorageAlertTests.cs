@@ -1,6 +1,6 @@
 using System.Net;
 using Jarvis.Monitoring.Problems;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator;
 using Jarvis.Simulator.Pbs;

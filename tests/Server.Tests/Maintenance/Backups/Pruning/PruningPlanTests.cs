@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Jarvis.Server.Tests.Automation.Jobs;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Server.Tests.Operations.Settings;
+using Jarvis.Server.Tests.Operations.ProxmoxSettings;
 
 namespace Jarvis.Server.Tests.Maintenance.Backups;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Safety;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Operations;

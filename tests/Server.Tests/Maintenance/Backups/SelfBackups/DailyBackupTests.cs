@@ -1,7 +1,7 @@
 using Jarvis.Maintenance.Backups;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Server.Cli;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Maintenance.Power;
 using Jarvis.Monitoring.Problems;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator;
 using Jarvis.Simulator.Nut;

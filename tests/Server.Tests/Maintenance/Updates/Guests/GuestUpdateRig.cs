@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Maintenance.Updates;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Maintenance.Updates;

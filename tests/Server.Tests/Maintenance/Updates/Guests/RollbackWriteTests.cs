@@ -1,7 +1,7 @@
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Maintenance.Apps;
 using Jarvis.Maintenance.Updates;
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Integrations.Hosts;
 using Jarvis.Server.Tests.Maintenance.GuestChanges;
 using Jarvis.Server.Tests.Operations;
 using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;

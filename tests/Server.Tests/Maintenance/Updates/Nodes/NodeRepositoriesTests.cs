@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Updates;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Integrations.Hosts;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Maintenance.Updates;
@@ -29,14 +29,7 @@ internal sealed class AptRoot
 
     /// <summary>Returns the installed version of a package.</summary>
     public Task<string> GetVersionAsync(string package) =>
-        Sshd.RunAsync(
-            "dpkg-query",
-            $"--admindir={_folder}/root/var/lib/dpkg",
-            "-W",
-            "-f",
-            "${Version}",
-            package
-        );
+        Sshd.RunAsync("dpkg-query", $"--admindir={_folder}/root/var/lib/dpkg", "-W", "-f", "${Version}", package);
 
     private static async Task<AptRoot> CreateAsync(
         HostRig rig,

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Integrations.Hosts;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Maintenance.Updates;

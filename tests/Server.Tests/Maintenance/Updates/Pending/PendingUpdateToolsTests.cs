@@ -3,7 +3,7 @@ using Jarvis.Maintenance.Updates;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine;
-using static Jarvis.Server.Tests.Connections.Clusters.Readings;
+using static Jarvis.Server.Tests.Integrations.Clusters.Readings;
 
 namespace Jarvis.Server.Tests.Maintenance.Updates;
 

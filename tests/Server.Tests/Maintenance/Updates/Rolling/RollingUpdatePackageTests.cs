@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Automation.Schedules;
-using Jarvis.Connections.Clusters;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Maintenance.Updates;
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Operations;

@@ -1,7 +1,7 @@
 using Jarvis.Maintenance.Updates;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.Packaging;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,14 +1,14 @@
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Maintenance.Capacity;
 using Jarvis.Maintenance.Power;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Monitoring.Reports;
 using Jarvis.Platform.Events;
-using Jarvis.Server.Tests.Connections.Clusters;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Clusters;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Capacity;
 using Jarvis.Monitoring.Problems;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;

@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;

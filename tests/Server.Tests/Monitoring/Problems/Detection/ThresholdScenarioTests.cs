@@ -1,4 +1,4 @@
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Integrations.Hosts;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Notifications;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;
 

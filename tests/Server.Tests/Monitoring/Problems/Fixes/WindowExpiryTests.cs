@@ -1,6 +1,6 @@
 using System.Net;
 using Jarvis.Monitoring.Problems;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Integrations.Hosts;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;

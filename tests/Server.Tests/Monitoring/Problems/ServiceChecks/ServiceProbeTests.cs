@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
 using Microsoft.Extensions.Time.Testing;
 

@@ -1,4 +1,4 @@
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Operations.Guests;
 
 namespace Jarvis.Server.Tests.Operations.Guests;

@@ -1,9 +1,9 @@
 using System.Text.Json;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Operations.Guests;
 using Jarvis.Safety;
 using Jarvis.Server.Tests.Automation.Jobs;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Connections.Hosts;
+using Jarvis.Integrations.Hosts;
 using Jarvis.Operations.Guests;
-using Jarvis.Server.Tests.Connections.Hosts;
+using Jarvis.Server.Tests.Integrations.Hosts;
 using Jarvis.Server.Tests.RealPrograms;
 
 namespace Jarvis.Server.Tests.Operations.Guests;

@@ -1,5 +1,5 @@
 using System.Net;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 
 namespace Jarvis.Server.Tests.Operations.Guests;
 
@@ -118,9 +118,7 @@ public sealed class PowerToolsTests(SharedServers shared) : IClassFixture<Shared
         var before = await rig.GetGuestStatesAsync();
         await rig.PostToProxmoxAsync("/nodes/pve3/qemu/104/status/suspend", ("todisk", "1"));
         await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.All[0], v =>
-            v.Guests.Any(g =>
-                g is { Vmid: 104, Status: GuestStatus.Suspended, Lock: "suspended" }
-            )
+            v.Guests.Any(g => g is { Vmid: 104, Status: GuestStatus.Suspended, Lock: "suspended" })
         );
         await rig.AssertDeniedAsync(
             HttpStatusCode.Conflict,

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Guests;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -130,9 +130,7 @@ public sealed class BlockingSnapshotTests
         await using var rig = await ToolRig.StartAsync();
         await rig.RunInProxmoxAsync(Snapshots, ("snapname", "auto-1"));
         var cluster = rig.Cluster.Clusters.Only!;
-        var client = rig
-            .Cluster.Server.Services.GetRequiredService<TargetResolver>()
-            .GetClient(cluster);
+        var client = rig.Cluster.Server.Services.GetRequiredService<TargetResolver>().GetClient(cluster);
         var records = rig.Cluster.Server.Services.GetRequiredService<ManagedSnapshotStore>();
         await rig.WithClockAsync(
             records.RecordAsync(

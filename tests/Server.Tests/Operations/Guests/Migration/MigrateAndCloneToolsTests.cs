@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 
 namespace Jarvis.Server.Tests.Operations.Guests;
 
@@ -159,9 +159,7 @@ public sealed class MigrateAndCloneToolsTests
             ToolRig.Cancellation
         );
         await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.All[0], v =>
-            v.Storages.Any(s =>
-                s.Id == "pve3/local-lvm" && s.Status is not StorageStatus.Available
-            )
+            v.Storages.Any(s => s.Id == "pve3/local-lvm" && s.Status is not StorageStatus.Available)
         );
 
         await rig.AssertDeniedAsync(

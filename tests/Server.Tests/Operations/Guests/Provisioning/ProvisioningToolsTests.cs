@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 
 namespace Jarvis.Server.Tests.Operations.Guests;
 

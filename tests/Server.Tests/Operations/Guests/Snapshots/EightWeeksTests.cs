@@ -3,7 +3,7 @@ using System.Text.Json;
 using Jarvis.Maintenance.Updates;
 using Jarvis.Platform.Demo;
 using Jarvis.Server.Tests.Automation.Schedules;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Maintenance.GuestChanges;
 using Jarvis.Simulator;
 using Jarvis.Simulator.Engine;

@@ -2,7 +2,7 @@ using Jarvis.Maintenance.GuestChanges;
 using Jarvis.Maintenance.Updates;
 using Jarvis.Operations.Guests;
 using Jarvis.Server.Tests.Automation.Schedules;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Maintenance.GuestChanges;
 using Jarvis.Simulator.Engine;
 using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Networks;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;

@@ -1,4 +1,4 @@
-using Jarvis.Connections.Cameras;
+using Jarvis.Integrations.Cameras;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Tests.Platform.Core;

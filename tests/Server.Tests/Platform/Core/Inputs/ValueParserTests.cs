@@ -1,5 +1,5 @@
-using Jarvis.Connections.Cameras;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Cameras;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Microsoft.Extensions.Configuration;
 

@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Server.Tests.Platform.Events;
 using Microsoft.Data.Sqlite;

@@ -58,7 +58,11 @@ public sealed class StorageServerTests : IDisposable
 
         using var response = await server.SendAsync(HttpMethod.Get, "/api/health/ready");
 
-        var problem = await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", response);
+        var problem = await ProblemResponse.AssertAsync(
+            HttpStatusCode.ServiceUnavailable,
+            "DATABASE_UNAVAILABLE",
+            response
+        );
         Assert.Contains("disk is full", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }
 

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Connections.Notifications;
+using Jarvis.Integrations.Notifications;
 using Jarvis.Monitoring.Problems;
-using Jarvis.Server.Tests.Connections.Clusters;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Clusters;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Tests.Maintenance.Power;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.Server.Messaging;

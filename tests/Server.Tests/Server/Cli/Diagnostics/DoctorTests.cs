@@ -1,10 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Platform.Events;
 using Jarvis.Server.Tests.Server.Voice;
 using Jarvis.Simulator;

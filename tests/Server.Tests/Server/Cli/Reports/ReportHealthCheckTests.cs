@@ -4,7 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Server.Cli;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Simulator;
 using Microsoft.Extensions.Configuration;

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Cli;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Simulator;
 using Microsoft.Extensions.Configuration;
 
@@ -100,9 +100,8 @@ public sealed class ReportRoundTripTests : IDisposable
             backups.Select(b => b.VolId)
         );
         var failed = after.Tasks.Where(task => task.State is TaskState.Failed).MaxBy(task => task.StartedAt)!;
-        Assert.Contains(
-            await client.GetTaskLogAsync(Upid.Parse(failed.Upid), 0, 5000, Cancellation),
-            line => line.T == "ERROR: Backup of VM 102 failed - [redacted]"
+        Assert.Contains(await client.GetTaskLogAsync(Upid.Parse(failed.Upid), 0, 5000, Cancellation), line =>
+            line.T == "ERROR: Backup of VM 102 failed - [redacted]"
         );
 
         var recorded = await Assert.ThrowsAsync<ProxmoxException>(() =>

@@ -1,7 +1,7 @@
 using System.Net;
 using Jarvis.Platform.Auth;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Jarvis.Server.Tests.Connections.Clusters;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Voice;
 using Microsoft.Extensions.DependencyInjection;

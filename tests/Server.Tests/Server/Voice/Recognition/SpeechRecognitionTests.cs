@@ -1,5 +1,5 @@
 using Jarvis.Assistant.Chat;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Voice;
 

@@ -1,4 +1,4 @@
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Voice;
 using Microsoft.Extensions.Time.Testing;

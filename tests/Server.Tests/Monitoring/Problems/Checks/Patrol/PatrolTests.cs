@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Jarvis.Connections.Clusters;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
-using Jarvis.Server.Tests.Connections.Notifications;
+using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Simulator;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Connections.LanguageModels;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Monitoring.Problems;
 using static Jarvis.Server.Tests.Monitoring.Problems.RunbookSamples;
 

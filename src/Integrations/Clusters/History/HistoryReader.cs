@@ -1,0 +1,171 @@
+using System.Buffers;
+using Jarvis.Platform.Core;
+using Microsoft.Data.Sqlite;
+
+namespace Jarvis.Integrations.Clusters;
+
+/// <summary>Aggregates the metrics of one target from all resolution levels that cover the requested range.</summary>
+internal sealed class HistoryReader(HistoryLevel level, int stride, long start, int points, long notBefore)
+{
+    private readonly double[] _sums = new double[points * TargetGroup.MetricCount];
+    private readonly int[] _seconds = new int[points * TargetGroup.MetricCount];
+
+    public HistorySeries ToSeries(IReadOnlyList<Metric> metrics)
+    {
+        var step = level.Step * stride;
+        return new HistorySeries(
+            [
+                .. Enumerable
+                    .Range(0, points)
+                    .Select(i =>
+                        DateTimeOffset.FromUnixTimeMilliseconds((start + (long)i * step) * 1000 + step * 500L)
+                    ),
+            ],
+            TimeSpan.FromSeconds(step),
+            metrics
+                .Distinct()
+                .ToDictionary(
+                    metric => metric,
+                    metric =>
+                        (IReadOnlyList<double?>)[.. Enumerable.Range(0, points).Select(i => GetAverage(i, metric))]
+                )
+        );
+    }
+
+    /// <summary>Adds the stored data up to the end time, using the coarsest level that covers each period.</summary>
+    public void Add(SqliteFile file, string cluster, string target, long end)
+    {
+        using var connection = file.OpenReader();
+        if (ExecuteScalar(connection, "SELECT id FROM clusters WHERE key = $0", cluster) is not long id)
+        {
+            return;
+        }
+
+        if (
+            ExecuteScalar(connection, "SELECT slot FROM targets WHERE cluster = $0 AND target = $1", id, target)
+            is not long slot
+        )
+        {
+            return;
+        }
+
+        var from = start;
+        for (var number = level.Number; number >= 0; number--)
+        {
+            var source = HistoryLevel.All[number];
+            var through =
+                number == 0
+                    ? end
+                    : ExecuteScalar(
+                        connection,
+                        "SELECT through FROM rolled WHERE cluster = $0 AND level = $1",
+                        id,
+                        number
+                    ) as long?
+                        ?? 0;
+            if (through <= from)
+            {
+                continue;
+            }
+
+            Add(connection, id, (int)slot, source, from, Math.Min(end, through));
+            from = through;
+        }
+    }
+
+    /// <summary>Adds a minute that has not been written to the file yet.</summary>
+    public void Add(MinuteBuffer minuteBuffer, int slot)
+    {
+        if (
+            TargetGroup.IndexOf(slot) < minuteBuffer.Groups.Count
+            && minuteBuffer.Groups[TargetGroup.IndexOf(slot)] is { } values
+        )
+        {
+            Add(values, slot, HistoryLevel.All[0], minuteBuffer.Start);
+        }
+    }
+
+    private void Add(SqliteConnection connection, long cluster, int slot, HistoryLevel source, long from, long end)
+    {
+        var size = TargetGroup.SeriesCount * source.Points;
+        var values = ArrayPool<ushort>.Shared.Rent(size);
+        try
+        {
+            using var command = CreateCommand(
+                connection,
+                "SELECT start, data FROM chunks WHERE cluster = $0 AND level = $1 AND start >= $2 AND start < "
+                    + "$3 AND part = $4",
+                cluster,
+                source.Number,
+                source.Floor(from),
+                end,
+                TargetGroup.IndexOf(slot)
+            );
+            using var reader = command.ExecuteReader();
+            while (reader.Read())
+            {
+                if (ChunkCodec.TryDecode((byte[])reader[1], values.AsSpan(0, size), source.Points))
+                {
+                    Add(values, slot, source, reader.GetInt64(0));
+                }
+            }
+        }
+        finally
+        {
+            ArrayPool<ushort>.Shared.Return(values);
+        }
+    }
+
+    private void Add(ushort[] values, int slot, HistoryLevel source, long chunkStart)
+    {
+        for (var metric = Metric.Cpu; metric <= Metric.DiskWrite; metric++)
+        {
+            var series = TargetGroup.GetSeriesIndex(slot, metric) * source.Points;
+            for (var point = 0; point < source.Points; point++)
+            {
+                var second = chunkStart + (long)point * source.Step - start;
+                var index = second / (level.Step * stride);
+                if (
+                    second < 0
+                    || second + start < notBefore
+                    || index >= points
+                    || MetricEncoding.Decode(values[series + point], metric) is not { } value
+                )
+                {
+                    continue;
+                }
+
+                _sums[index * TargetGroup.MetricCount + (int)metric] += value * source.Step;
+                _seconds[index * TargetGroup.MetricCount + (int)metric] += source.Step;
+            }
+        }
+    }
+
+    private double? GetAverage(int point, Metric metric)
+    {
+        var index = point * TargetGroup.MetricCount + (int)metric;
+        return _seconds[index] == 0 ? null : _sums[index] / _seconds[index];
+    }
+
+    private static object? ExecuteScalar(SqliteConnection connection, string sql, params ReadOnlySpan<object> values)
+    {
+        using var command = CreateCommand(connection, sql, values);
+        return command.ExecuteScalar();
+    }
+
+    private static SqliteCommand CreateCommand(
+        SqliteConnection connection,
+        string sql,
+        params ReadOnlySpan<object> values
+    )
+    {
+        var command = connection.CreateCommand();
+        command.CommandText = sql;
+        for (var i = 0; i < values.Length; i++)
+        {
+            command.Parameters.AddWithValue($"${i}", values[i]);
+        }
+
+        return command;
+    }
+}
