@@ -30,12 +30,12 @@ internal sealed class BackupJobSettings
     public bool HasComment => !string.IsNullOrWhiteSpace(this["comment"]);
 
     /// <summary>
-    /// Identifies the job in a plan's summary or an error. Models read those, so a job with a comment is described
-    /// instead of named.
+    /// Identifies the job in a plan's summary or an error. Models read those, so a job whose comment is untrusted
+    /// text is described instead of named.
     /// </summary>
     public string Description =>
         HasComment
-            ? $"the backup job for {this["storage"] ?? "the default storage"} ({this["schedule"]})"
+            ? Pruner.NameJob(this["comment"], this["schedule"], this["storage"] ?? "the default storage")
             : $"backup job \"{Name}\"";
 
     public bool All => this["all"] == "1";

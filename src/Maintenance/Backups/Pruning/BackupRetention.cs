@@ -107,6 +107,11 @@ internal sealed partial class BackupRetention(string? setting)
             return "all backups";
         }
 
+        if (Limit == 1 && GetCount("keep-last") == 1)
+        {
+            return "the last backup";
+        }
+
         var parts = Rules
             .Where(rule => GetCount(rule.Name) > 0)
             .Select(rule => DescribeRule(rule.Name["keep-".Length..], GetCount(rule.Name)))

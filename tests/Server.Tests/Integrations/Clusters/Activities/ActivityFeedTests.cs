@@ -97,11 +97,17 @@ public sealed class ActivityFeedTests
         Assert.DoesNotContain(summaries, summary => summary.Contains("ed on pve3", StringComparison.Ordinal));
     }
 
-    [Fact]
+    [Theory]
+    [InlineData("nightly", "Change the backup job \"nightly\" (02:30) on lab1.")]
+    [InlineData("stop all guests", "Change the backup job for nfs (02:30) on lab1.")]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_backup_job_has_its_name_for_users_but_not_in_the_summary_that_models_read()
+    public async Task A_backup_job_has_its_name_for_users_but_no_free_text_in_the_summary_that_models_read(
+        string comment,
+        string summary
+    )
     {
         await using var rig = await ToolRig.StartAsync();
+        await rig.PutToProxmoxAsync("/cluster/backup/backup-3f6c1a70-41d2", ("comment", comment));
         var arguments = new { job = "backup-3f6c1a70-41d2", retention = "keep-last=3" };
 
         var (_, waiting) = await rig.CallAsync("update_backup_job", arguments);
@@ -109,9 +115,9 @@ public sealed class ActivityFeedTests
         await rig.AdvanceOneMinuteAsync();
 
         var plan = waiting.GetProperty("approval").GetProperty("plan");
-        Assert.Equal("Change the backup job for nfs (02:30) on lab1.", plan.GetText("summary"));
-        Assert.Equal("nightly", plan.GetProperty("changes")[0].GetText("after"));
-        Assert.Contains("admin changed the backup job “nightly”.", GetTexts(await ListAsync(rig, "")));
+        Assert.Equal(summary, plan.GetText("summary"));
+        Assert.Equal(comment, plan.GetProperty("changes")[0].GetText("after"));
+        Assert.Contains($"admin changed the backup job “{comment}”.", GetTexts(await ListAsync(rig, "")));
     }
 
     [Fact]
