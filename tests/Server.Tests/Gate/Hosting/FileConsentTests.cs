@@ -271,7 +271,7 @@ public sealed class FileConsentTests
         Assert.Equal(HttpStatusCode.Accepted, status);
         Assert.Equal(
             "A user must agree before the API key “robot” reads the content of files. Repeat this call after it is approved.",
-            answer.GetProperty("reason").GetString()
+            answer.GetProperty("why").GetString()
         );
     }
 
