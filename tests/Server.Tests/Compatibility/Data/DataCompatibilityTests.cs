@@ -98,7 +98,7 @@ public sealed class DataCompatibilityTests : IDisposable
 
         await restarted.VerifyPowerCutAsync();
 
-        restarted.AssertCleanShutdown();
+        await restarted.VerifyCleanShutdownAsync();
     }
 
     [Theory]

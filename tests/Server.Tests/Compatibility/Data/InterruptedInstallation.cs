@@ -99,8 +99,10 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
         return running.Count;
     }
 
-    public void AssertCleanShutdown()
+    public async Task VerifyCleanShutdownAsync()
     {
+        // The sequence is stored as off before its last node is.
+        await _time.RunForAsync(TimeSpan.FromMinutes(3), Step);
         Assert.True(SimulatedState.IsAllOff(_clusters[PoweredCluster]));
         SimulatedState.AssertNothingWasLost(_clusters[PoweredCluster]);
     }
