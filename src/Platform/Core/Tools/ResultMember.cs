@@ -10,24 +10,29 @@ namespace Jarvis.Platform.Core;
 /// <param name="Unit">Null if the field declares none.</param>
 internal sealed record ResultMember(string Name, Type? Type = null, UnitKind? Unit = null)
 {
-    public bool IsList => GetInfo(Type)?.Kind is JsonTypeInfoKind.Enumerable;
+    private const string Items = "items";
 
-    public bool IsDictionary => GetInfo(Type)?.Kind is JsonTypeInfoKind.Dictionary;
+    public bool IsList => GetInfo(DescribedType)?.Kind is JsonTypeInfoKind.Enumerable;
+
+    public bool IsDictionary => GetInfo(DescribedType)?.Kind is JsonTypeInfoKind.Dictionary;
 
     /// <summary>The type without the list, dictionary or nullable value around it.</summary>
-    public Type? ItemType => GetItemInfo(Type)?.Type;
+    public Type? ItemType => GetItemInfo(DescribedType)?.Type;
 
     /// <summary>The fields of the value, or of each of its items.</summary>
     public IEnumerable<ResultMember> Members => Properties.Select(Create);
 
+    /// <summary>Whether <see cref="Type"/> is a list that is described as the items of a <see cref="Rows{T}"/>.</summary>
+    private bool IsWrappedInRows { get; init; }
+
+    private Type? DescribedType => IsWrappedInRows ? typeof(Rows<object>) : Type;
+
     private IEnumerable<JsonPropertyInfo> Properties =>
-        GetItemInfo(Type)?.Properties.Where(property => property.Get is not null) ?? [];
+        GetItemInfo(DescribedType)?.Properties.Where(property => property.Get is not null) ?? [];
 
     /// <summary>A result that is a list is described like <see cref="Rows{T}"/>, so that every list is <c>items</c>.</summary>
     public static ResultMember ForResult(Type? type) =>
-        GetInfo(type) is { Kind: JsonTypeInfoKind.Enumerable, ElementType: { } itemType }
-            ? new("", typeof(Rows<>).MakeGenericType(itemType))
-            : new("", type);
+        new("", type) { IsWrappedInRows = GetInfo(type)?.Kind is JsonTypeInfoKind.Enumerable };
 
     /// <summary>Returns null if the type has no such field. A dictionary has every field.</summary>
     public ResultMember? Find(string name) =>
@@ -35,10 +40,10 @@ internal sealed record ResultMember(string Name, Type? Type = null, UnitKind? Un
             ? new(name, ItemType, Unit)
             : Properties.Where(property => property.Name == name).Select(Create).FirstOrDefault();
 
-    private static ResultMember Create(JsonPropertyInfo property) =>
+    private ResultMember Create(JsonPropertyInfo property) =>
         new(
             property.Name,
-            property.PropertyType,
+            IsWrappedInRows && property.Name is Items ? Type : property.PropertyType,
             FindUnit(property.AttributeProvider) ?? FindUnit(property.AssociatedParameter?.AttributeProvider)
         );
 
