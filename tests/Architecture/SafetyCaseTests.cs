@@ -127,7 +127,7 @@ public sealed partial class SafetyCaseTests
     {
         public string Fetched { get; private set; } = "";
 
-        [Tool(Tier.Yellow, Outside = true), ClusterWide, Description("Runs a command and saves the content of a page.")]
+        [Tool(Tier.Yellow), ClusterWide, Description("Runs a command and saves the content of a page.")]
         public string Fetch(string command, string targetPath, string url) => Fetched = command + targetPath + url;
     }
 }

@@ -5,26 +5,22 @@ namespace Jarvis.Safety.Tests;
 /// <summary>A tool that only a signed-in user can request. Like the server's, it takes a backup and then deletes.</summary>
 internal sealed class DeletionTools(FakeCluster cluster)
 {
-    [Tool(Tier.Orange, Outside = false, UserOnly = true, Plan = nameof(PlanDelete)), Description("Deletes a guest.")]
+    [Tool(Tier.Orange, Outside = false, UserOnly = true), Description("Deletes a guest.")]
     [ReadBack("the guest list")]
-    public async Task<string> DeleteGuestAsync(
-        [Target(Kind.Guest)] GuestRef guest,
-        ToolRun run,
-        bool backup = false,
-        CancellationToken cancellationToken = default
-    )
+    public Planned<string> DeleteGuest([Target(Kind.Guest)] GuestRef guest, bool backup = false)
     {
-        if (backup)
+        var plan = new Plan { Summary = $"Delete {guest}.", Binds = [cluster.Guests[guest.Id.Value].Identity!] };
+        return new(plan, async (run, cancellationToken) =>
         {
-            run.Started($"UPID:pve1:{guest.Id}");
-            cluster.Entered.TrySetResult();
-            await cluster.Release.Task.WaitAsync(cancellationToken);
-        }
+            if (backup)
+            {
+                run.Started($"UPID:pve1:{guest.Id}");
+                cluster.Entered.TrySetResult();
+                await cluster.Release.Task.WaitAsync(cancellationToken);
+            }
 
-        run.Report(Verification.Verified("the guest is gone"));
-        return cluster.RecordEffect($"remove {guest.Id} for {run.Caller.Kind} on {run.Turn.Channel}");
+            run.Report(Verification.Verified("the guest is gone"));
+            return cluster.RecordEffect($"remove {guest.Id} for {run.Caller.Kind} on {run.Turn.Channel}");
+        });
     }
-
-    private Plan PlanDelete(GuestRef guest) =>
-        new() { Summary = $"Delete {guest}.", Binds = [cluster.Guests[guest.Id.Value].Identity!] };
 }

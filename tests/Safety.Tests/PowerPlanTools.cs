@@ -22,62 +22,54 @@ internal sealed class PowerPlanTools
 
     public static Turn CreateRestTurn() => new(Turn.RestChannel, "c1");
 
-    [Tool(Tier.Orange, Outside = false, CanIncludeProtected = true, Plan = nameof(PlanShutdown)), ClusterWide]
+    [Tool(Tier.Orange, Outside = false, CanIncludeProtected = true), ClusterWide]
     [Description("Shuts the cluster down.")]
-    public async Task<string> ShutdownClusterAsync(ToolRun run, IReadOnlyList<string>? includeProtected = null)
-    {
-        Runs.Enqueue($"shutdown with {includeProtected?.Count ?? 0}");
-        return await run.FindRefusalAsync(CancellationToken.None) ?? "not refused";
-    }
+    public Planned<string> ShutdownCluster(IReadOnlyList<string>? includeProtected = null) =>
+        new(PlanShutdown(), async (run, cancellationToken) =>
+        {
+            Runs.Enqueue($"shutdown with {includeProtected?.Count ?? 0}");
+            return await run.FindRefusalAsync(cancellationToken) ?? "not refused";
+        });
 
-    [Tool(Tier.Orange, Outside = false, Plan = nameof(PlanShutdown)), ClusterWide]
+    [Tool(Tier.Orange, Outside = false), ClusterWide]
     [Description("Has the argument without the declaration.")]
-    public string RebootCluster(IReadOnlyList<string>? includeProtected = null) =>
-        Record($"reboot with {includeProtected?.Count ?? 0}");
+    public Planned<string> RebootCluster(IReadOnlyList<string>? includeProtected = null) =>
+        new(PlanShutdown(), (_, _) => Task.FromResult(Record($"reboot with {includeProtected?.Count ?? 0}")));
 
     [Tool(Tier.Orange, Outside = false, CanIncludeProtected = true), Description("Removes a guest.")]
     public string PurgeGuest([Target(Kind.Guest)] GuestRef guest, IReadOnlyList<string>? includeProtected = null) =>
         Record($"purge {guest.Id} with {includeProtected?.Count ?? 0}");
 
-    [
-        Tool(
-            Tier.Orange,
-            Outside = false,
-            MinRole = Role.Admin,
-            UserOnly = true,
-            CanIncludeProtected = true,
-            Plan = nameof(PlanSet)
-        ),
-        ClusterWide
-    ]
+    [Tool(Tier.Orange, Outside = false, MinRole = Role.Admin, UserOnly = true, CanIncludeProtected = true), ClusterWide]
     [Description("Sets up a power plan.")]
-    public string SetPowerPlan(ToolRun run, IReadOnlyList<string>? includeProtected = null)
+    public Planned<string> SetPowerPlan(IReadOnlyList<string>? includeProtected = null)
     {
-        Created.Enqueue(
-            new()
-            {
-                Id = "lab",
-                Owner = run.Caller.Person!,
-                Role = Role.Admin,
-                Approval = run.ScheduleApproval!,
-            }
-        );
-        return $"set with {includeProtected?.Count ?? 0}";
+        var arguments = JsonSerializer.Serialize(new { step = "shut_down", include_protected = includeProtected });
+        return new(new() { Summary = "In a power cut:", Schedules = new("run_power_plan", arguments) }, (run, _) =>
+        {
+            Created.Enqueue(
+                new()
+                {
+                    Id = "lab",
+                    Owner = run.Caller.Person!,
+                    Role = Role.Admin,
+                    Approval = run.ScheduleApproval!,
+                }
+            );
+            return Task.FromResult($"set with {includeProtected?.Count ?? 0}");
+        });
     }
 
-    [
-        Tool(
-            Tier.Orange,
-            Outside = false,
-            MinRole = Role.Admin,
-            CanIncludeProtected = true,
-            Plan = nameof(PlanShutdown)
-        ),
-        ClusterWide
-    ]
+    [Tool(Tier.Orange, Outside = false, MinRole = Role.Admin, CanIncludeProtected = true), ClusterWide]
     [Description("Runs a step of a power plan.")]
-    public string RunPowerPlan(PowerStep step, int charge = 50, IReadOnlyList<string>? includeProtected = null) =>
-        Record($"{step} at {charge} with {includeProtected?.Count ?? 0}");
+    public Planned<string> RunPowerPlan(
+        PowerStep step,
+        int charge = 50,
+        IReadOnlyList<string>? includeProtected = null
+    ) =>
+        new(PlanShutdown(), (_, _) =>
+            Task.FromResult(Record($"{step} at {charge} with {includeProtected?.Count ?? 0}"))
+        );
 
     private string Record(string text)
     {
@@ -87,14 +79,4 @@ internal sealed class PowerPlanTools
 
     private static Plan PlanShutdown() =>
         new() { Summary = "Shut down.", Touches = [new(new(Kind.Node, "pve1", "lab"), Effect.Interrupts)] };
-
-    private static Plan PlanSet(IReadOnlyList<string>? includeProtected) =>
-        new()
-        {
-            Summary = "In a power cut:",
-            Schedules = new(
-                "run_power_plan",
-                JsonSerializer.Serialize(new { step = "shut_down", include_protected = includeProtected })
-            ),
-        };
 }

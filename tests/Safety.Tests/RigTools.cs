@@ -22,8 +22,9 @@ internal sealed class RigTools(FakeCluster fakeCluster)
     [Tool(Tier.Green, Outside = false), Description("What runs.")]
     public string GetStatus() => fakeCluster.RecordRead("6 guests");
 
-    [Tool(Tier.Green, Outside = true), Description("A guest's notes.")]
-    public string GetNotes([Target(Kind.Guest)] GuestRef guest) => fakeCluster.Notes(guest.Id.Value);
+    [Tool(Tier.Green), Description("A guest's notes.")]
+    public string GetNotes([Target(Kind.Guest, Effect = Effect.Removes)] GuestRef guest) =>
+        fakeCluster.Notes(guest.Id.Value);
 
     [Tool(Tier.Green, Outside = false), Description("Long and colourful text.")]
     public string GetLog([Range(1, 5_000_000)] int length = 10) =>
@@ -47,20 +48,21 @@ internal sealed class RigTools(FakeCluster fakeCluster)
     public string StopVm([Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest, ClusterKey? cluster = null) =>
         fakeCluster.RecordEffect($"stop {guest.Id}", cluster);
 
-    [Tool(Tier.Red, Outside = false, SnapshotFirst = true, Plan = nameof(PlanUpdate)), Description("Changes a guest.")]
-    public string UpdateGuest(
+    [Tool(Tier.Red, Outside = false, SnapshotFirst = true), Description("Changes a guest.")]
+    public Planned<string> UpdateGuest(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Range(1, 512)] int cores = 1,
         [MaxLength(80)] string? description = null
-    ) => fakeCluster.RecordEffect($"update {guest.Id} cores={cores} {description}");
-
-    public static Plan PlanUpdate(GuestRef guest, int cores) =>
-        new()
-        {
-            Summary = $"Guest {guest} gets {cores} cores.",
-            Changes = [new Change("cores", "1", $"{cores}")],
-            Undo = "set the cores back",
-        };
+    ) =>
+        new(
+            new()
+            {
+                Summary = $"Guest {guest} gets {cores} cores.",
+                Changes = [new Change("cores", "1", $"{cores}")],
+                Undo = "set the cores back",
+            },
+            (_, _) => Task.FromResult(fakeCluster.RecordEffect($"update {guest.Id} cores={cores} {description}"))
+        );
 
     [Tool(Tier.Yellow, Outside = false, Raise = nameof(RaiseBackup)), Description("Backs a guest up.")]
     public string BackupGuest(
@@ -85,13 +87,14 @@ internal sealed class RigTools(FakeCluster fakeCluster)
             _ => null,
         };
 
-    [Tool(Tier.Orange, Outside = true, Plan = nameof(PlanCommand)), Description("Runs a command.")]
-    public string ExecuteCommand(
+    [Tool(Tier.Orange), Description("Runs a command.")]
+    public Planned<string> ExecuteCommand(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         [MaxLength(10_000)] string command
-    ) => fakeCluster.RecordEffect($"run {command} on {node}");
-
-    public static Plan PlanCommand(NodeName node, string command) => new() { Summary = $"Run on {node}: {command}" };
+    ) =>
+        new(new() { Summary = $"Run on {node}: {command}" }, (_, _) =>
+            Task.FromResult(fakeCluster.RecordEffect($"run {command} on {node}"))
+        );
 
     [Tool(Tier.Orange, Outside = false), Description("Restarts a node.")]
     public string RebootNode([Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node) =>
@@ -117,23 +120,16 @@ internal sealed class RigTools(FakeCluster fakeCluster)
     [Tool(Tier.Yellow, Outside = false), Description("Refreshes everything."), ClusterWide]
     public string RefreshAll(bool deep = false) => fakeCluster.RecordEffect($"refresh {deep}");
 
-    [Tool(Tier.Red, Outside = false, Plan = nameof(PlanBulkAsync)), Description("Stops many guests."), ClusterWide]
-    public string StopMany(Selector selector) => fakeCluster.RecordEffect($"stop many {selector.Tag}");
-
-    private ValueTask<Plan> PlanBulkAsync(Selector selector, CancellationToken cancellationToken)
+    [Tool(Tier.Red, Outside = false), Description("Stops many guests."), ClusterWide]
+    public ValueTask<Planned<string>> StopManyAsync(Selector selector, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
+        var targets = fakeCluster
+            .Guests.Values.Where(g => g.Tags.Contains(selector.Tag ?? ""))
+            .Select(g => new PlannedTarget(new TargetQuery(Kind.Guest, g.Target.Id), Effect.Interrupts));
+        var plan = new Plan { Summary = $"Stops every guest with the tag {selector.Tag}.", Touches = [.. targets] };
         return ValueTask.FromResult(
-            new Plan
-            {
-                Summary = $"Stops every guest with the tag {selector.Tag}.",
-                Touches =
-                [
-                    .. fakeCluster
-                        .Guests.Values.Where(g => g.Tags.Contains(selector.Tag ?? ""))
-                        .Select(g => new PlannedTarget(new TargetQuery(Kind.Guest, g.Target.Id), Effect.Interrupts)),
-                ],
-            }
+            new Planned<string>(plan, (_, _) => Task.FromResult(fakeCluster.RecordEffect($"stop many {selector.Tag}")))
         );
     }
 
@@ -161,17 +157,20 @@ internal sealed class RigTools(FakeCluster fakeCluster)
                 )
         );
 
-    [Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanOpen)), Description("Opens a closed gate.")]
-    public string OpenGate([Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest)
+    [Tool(Tier.Yellow, Outside = false), Description("Opens a closed gate.")]
+    public Planned<string> OpenGate([Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest)
     {
-        fakeCluster.Opened = true;
-        return fakeCluster.RecordEffect($"open {guest.Id}");
-    }
+        if (fakeCluster.Opened)
+        {
+            throw new WrongStateException($"The gate of {guest.Id} is open.");
+        }
 
-    private Plan PlanOpen(GuestRef guest) =>
-        fakeCluster.Opened
-            ? throw new WrongStateException($"The gate of {guest.Id} is open.")
-            : new Plan { Summary = "It is opened." };
+        return new(new() { Summary = "It is opened." }, (_, _) =>
+        {
+            fakeCluster.Opened = true;
+            return Task.FromResult(fakeCluster.RecordEffect($"open {guest.Id}"));
+        });
+    }
 
     [Tool(Tier.Green, Outside = false), Description("Takes one of everything.")]
     public string TakeAll(

@@ -10,21 +10,22 @@ internal sealed class SchedulingTools
 
     public static string Request(string tool, string args) => $$"""{"tool":"{{tool}}","args":{{args}}}""";
 
-    [Tool(Tier.Red, Outside = false, Plan = nameof(PlanCreate)), ClusterWide, Description("Schedules a call.")]
-    public string CreateSchedule(string tool, ToolArguments args, ToolRun run)
-    {
-        Created.Enqueue(
-            new()
-            {
-                Id = run.AuditId,
-                Owner = run.Caller.Person!,
-                Role = run.Caller.Role,
-                Access = run.Caller.Access,
-                Approval = run.ScheduleApproval!,
-            }
-        );
-        return $"scheduled {tool} {args.Json}";
-    }
+    [Tool(Tier.Red, Outside = false), ClusterWide, Description("Schedules a call.")]
+    public Planned<string> CreateSchedule(string tool, ToolArguments args) =>
+        new(new() { Summary = "Run every day:", Schedules = new(tool, args.Json) }, (run, _) =>
+        {
+            Created.Enqueue(
+                new()
+                {
+                    Id = run.AuditId,
+                    Owner = run.Caller.Person!,
+                    Role = run.Caller.Role,
+                    Access = run.Caller.Access,
+                    Approval = run.ScheduleApproval!,
+                }
+            );
+            return Task.FromResult($"scheduled {tool} {args.Json}");
+        });
 
     [Tool(Tier.Red, Outside = false, MinRole = Role.Admin), ClusterWide, Description("Needs an administrator.")]
     public string Administer() => $"{Created.Count} schedules";
@@ -35,7 +36,4 @@ internal sealed class SchedulingTools
 
     [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Acts on a cluster without naming a target.")]
     public string Tidy(ClusterKey? cluster = null) => $"{cluster}: {Created.Count} schedules";
-
-    private static Plan PlanCreate(string tool, ToolArguments args) =>
-        new() { Summary = "Run every day:", Schedules = new(tool, args.Json) };
 }

@@ -38,13 +38,7 @@ internal sealed class BulkTools(
     private static readonly TimeSpan ShutdownTimeout = GuestPowerService.ShutdownTimeout;
 
     [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = SixHours,
-            Outline = nameof(OutlineBulkGuests)
-        ),
+        Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = SixHours, Outline = nameof(OutlineBulkGuests)),
         ClusterWide
     ]
     [Description(

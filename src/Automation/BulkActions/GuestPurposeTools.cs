@@ -24,7 +24,7 @@ internal sealed class GuestPurposeTools(
     private const int TwoHours = 7200;
 
     [
-        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TwoHours, PlansManyGuests = true),
+        Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TwoHours, PlansManyGuests = true),
         ClusterWide,
         Description(
             "Fills in the notes of many guests on one approval: puts a one-line purpose at the top of each guest's "

@@ -27,7 +27,6 @@ internal sealed class OldSnapshotTools(
     [
         Tool(
             Tier.Red,
-            Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = TwelveHours,
             PlansManyGuests = true,

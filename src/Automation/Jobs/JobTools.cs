@@ -32,7 +32,7 @@ internal sealed class JobTools(
     /// <summary>After a restart, a job waits this long for the first state of its clusters.</summary>
     private static readonly TimeSpan ClusterTimeout = TimeSpan.FromMinutes(5);
 
-    [Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = OneDay), ClusterWide]
+    [Tool(Tier.Yellow, Scope = ScopeAccess.AnyScope, TimeoutSeconds = OneDay), ClusterWide]
     [Description(
         "Runs several changes in order on one approval. Use it whenever a request needs more than one. A failed step "
             + "stops the job. A step can name a guest that an earlier step creates, but cannot use any other result. "
@@ -72,7 +72,7 @@ internal sealed class JobTools(
         return new(plan, (run, cancellationToken) => RunStepsAsync(steps.Count, cluster, run, cancellationToken));
     }
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope)]
     [Description("The result of each step of a run_job call, and the call that undoes its completed steps.")]
     [Examples(
         "which step of the job failed",

@@ -25,13 +25,7 @@ internal sealed class WaitTools(
     /// <summary>An IPv6 address often arrives before the answer of the DHCP server.</summary>
     private static readonly TimeSpan Ipv4Timeout = TimeSpan.FromSeconds(30);
 
-    [Tool(
-        Tier.Green,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = ToolTimeoutSeconds,
-        Waits = WaitKind.Task
-    )]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope, TimeoutSeconds = ToolTimeoutSeconds, Waits = WaitKind.Task)]
     [Description(
         "A step for run_job: waits until a guest's running Proxmox tasks, such as a backup, have ended. Fails if one "
             + "of them fails. Steps already wait for their own tasks."
@@ -44,7 +38,7 @@ internal sealed class WaitTools(
     )]
     [Phrase("wait for the tasks of {guest}")]
     public async Task<Planned<string>> WaitForTasksAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        [Target(Kind.Guest)] GuestRef guest,
         [Range(10, MaxWaitSeconds)] int timeoutS = MaxWaitSeconds,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -80,7 +74,7 @@ internal sealed class WaitTools(
     )]
     [Phrase("wait for the service checks of {guest}")]
     public async Task<Planned<string>> WaitForServiceChecksAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        [Target(Kind.Guest)] GuestRef guest,
         [Range(10, MaxWaitSeconds)] int timeoutS = 300,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -106,13 +100,7 @@ internal sealed class WaitTools(
         });
     }
 
-    [Tool(
-        Tier.Green,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = ToolTimeoutSeconds,
-        Waits = WaitKind.Check
-    )]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope, TimeoutSeconds = ToolTimeoutSeconds, Waits = WaitKind.Check)]
     [Description(
         "A step for run_job: waits until a guest that was just created or started has an IP address. A VM needs the guest "
             + "agent. Fails after the timeout."
@@ -126,7 +114,7 @@ internal sealed class WaitTools(
     [Phrase("wait for the network of {guest}")]
     [OfferedTo(Audiences.LargeChat)]
     public Planned<string> WaitForNetwork(
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef guest,
+        [Target(Kind.Guest, NoSelector = true)] GuestRef guest,
         [Range(10, MaxWaitSeconds)] int timeoutS = 300,
         ClusterKey? cluster = null
     )

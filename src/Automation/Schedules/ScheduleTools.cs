@@ -91,7 +91,7 @@ internal sealed class ScheduleTools(
     }
 
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Tool(Tier.Green, Scope = ScopeAccess.AnyScope),
         Description("Lists schedules with their next run and last result.")
     ]
     [Examples(

@@ -29,7 +29,6 @@ internal sealed class SnapshotRetentionTools(
     [
         Tool(
             Tier.Yellow,
-            Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = TwelveHours,
             Raise = nameof(RaiseForRetention)

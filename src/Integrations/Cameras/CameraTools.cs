@@ -59,7 +59,7 @@ internal sealed class CameraTools(
     }
 
     [
-        Tool(Tier.Green, Outside = true),
+        Tool(Tier.Green),
         Description("Camera detections, newest first: people, cars, animals, with names for recognized faces.")
     ]
     [Examples(
@@ -113,7 +113,7 @@ internal sealed class CameraTools(
         );
 
     [
-        Tool(Tier.Green, Outside = true),
+        Tool(Tier.Green),
         Description(
             "Who is or recently was at the door: people seen by entrance cameras, with names for recognized faces."
         )
@@ -154,10 +154,7 @@ internal sealed class CameraTools(
         return people with { Items = [.. people.Items.Where(p => rules.IsEntrance(p.Camera)).Take(MaxPeople)] };
     }
 
-    [
-        Tool(Tier.Green, Outside = true),
-        Description("The people the cameras can recognize, and where and when each was last seen.")
-    ]
+    [Tool(Tier.Green), Description("The people the cameras can recognize, and where and when each was last seen.")]
     [Examples(
         "which faces do the cameras know",
         "who can Frigate recognize",
@@ -182,7 +179,7 @@ internal sealed class CameraTools(
         );
     }
 
-    [Tool(Tier.Green, Outside = true), Description("The latest unrecognized people seen by any camera.")]
+    [Tool(Tier.Green), Description("The latest unrecognized people seen by any camera.")]
     [Examples(
         "any strangers on the cameras",
         "show unknown visitors",

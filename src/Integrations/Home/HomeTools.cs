@@ -262,7 +262,7 @@ internal sealed class HomeTools(
     ) => PlanLockChange(door, shouldLock: false);
 
     [
-        Tool(Tier.Green, Outside = true),
+        Tool(Tier.Green),
         Description(
             "State and attributes of one exposed Home Assistant entity. "
                 + "Without a name, lists all exposed entities and their states."

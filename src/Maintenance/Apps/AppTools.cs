@@ -75,7 +75,7 @@ internal sealed class AppTools(
     private const int MaxRows = 120;
     private const int MaxUnread = 20;
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope)]
     [Description(
         "Lists the apps inside guests (Docker and Podman containers, services) with state, health, version, ports "
             + "and URL, problems first. One guest, or an app in one guest, is read again; else see ageSeconds."
@@ -157,7 +157,7 @@ internal sealed class AppTools(
     )]
     public async Task<AppReport> GetAppsAsync(
         [Description("name or ID"), Length(1, 300)] string? app = null,
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        [Target(Kind.Guest)] GuestRef? guest = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -197,7 +197,7 @@ internal sealed class AppTools(
         };
     }
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope)]
     [Description("The latest log lines of an app inside a guest, oldest first.")]
     [Examples(
         "show the logs of {app}",
@@ -220,7 +220,7 @@ internal sealed class AppTools(
     public async Task<AppLog> GetAppLogsAsync(
         [Description("name or ID"), Length(1, 300)] string app,
         ToolRun run,
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        [Target(Kind.Guest)] GuestRef? guest = null,
         [Range(1, 500)] int lines = 100,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -245,7 +245,7 @@ internal sealed class AppTools(
         );
     }
 
-    [Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 420)]
+    [Tool(Tier.Yellow, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 420)]
     [ClusterWide]
     [Description(
         "Restarts an app inside a guest: a Docker or Podman container, or a service. Starts it if it is stopped."

@@ -47,7 +47,6 @@ internal sealed class GuestChangeTools(
 
     [Tool(
         Tier.Orange,
-        Outside = true,
         Scope = ScopeAccess.AnyScope,
         SnapshotFirst = true,
         TimeoutSeconds = Day,
@@ -112,7 +111,7 @@ internal sealed class GuestChangeTools(
         return new(plan, (run, cancellationToken) => ApplyAsync(handle, title, request, run, cancellationToken));
     }
 
-    [Tool(Tier.Orange, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Day, PlansManyGuests = true)]
+    [Tool(Tier.Orange, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Day, PlansManyGuests = true)]
     [Description(
         "Restores the files that a change_guest call wrote, byte for byte, and repeats its reload command. A script's other effects remain."
     )]
@@ -143,7 +142,7 @@ internal sealed class GuestChangeTools(
         );
     }
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope, MinRole = Role.Operator)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope, MinRole = Role.Operator)]
     [Description(
         "The latest change_guest calls on a guest, and the output of one's script, such as to see why it failed."
     )]
@@ -159,7 +158,7 @@ internal sealed class GuestChangeTools(
     [ShowLog("output")]
     [ReturnsFileContent]
     public async Task<GuestChangeHistory> ListGuestChangesAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef guest,
+        [Target(Kind.Guest, NoSelector = true)] GuestRef guest,
         [Description("the ID of the change whose output to return; default: the newest"), Length(32, 36)]
             string? change = null,
         ClusterKey? cluster = null,

@@ -30,7 +30,7 @@ internal sealed class GuestEditorTools(TargetResolver resolver, FileWritePlanner
 {
     private const int MaxChoices = 40;
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope, MinRole = Role.Operator, TimeoutSeconds = 180)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope, MinRole = Role.Operator, TimeoutSeconds = 180)]
     [Description(
         "A guest's text file for the editor: its redacted text, the lines that cannot be edited, and the services that can be reloaded."
     )]
@@ -46,7 +46,7 @@ internal sealed class GuestEditorTools(TargetResolver resolver, FileWritePlanner
     [ShowLog("text")]
     [ReturnsFileContent]
     public async Task<OpenedGuestFile> OpenGuestFileAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef guest,
+        [Target(Kind.Guest, NoSelector = true)] GuestRef guest,
         RemotePath path,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

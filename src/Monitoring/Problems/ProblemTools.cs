@@ -17,7 +17,7 @@ internal sealed class ProblemTools(
     private const int MaxAffected = 10;
 
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Tool(Tier.Green, Scope = ScopeAccess.AnyScope),
         Description("What is wrong now, worst first, one row per cause: what is affected, the cause and the fix.")
     ]
     [Examples(

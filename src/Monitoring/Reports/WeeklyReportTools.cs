@@ -10,7 +10,7 @@ namespace Jarvis.Monitoring.Reports;
 internal sealed class WeeklyReportTools(WeeklyReportBuilder builder, TargetResolver resolver, ChannelStore store)
 {
     [
-        Tool(Tier.Green, Outside = true),
+        Tool(Tier.Green),
         Description(
             "The last seven days: availability of nodes and services, backup success, storage trends, "
                 + "what Jarvis fixed, and the top three recommendations."

@@ -36,7 +36,6 @@ internal sealed class NodeNetworkTools(
 
     [Tool(
         Tier.Orange,
-        Outside = true,
         AdminApproves = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = 480,

@@ -21,7 +21,7 @@ internal sealed class EvacuationTools(
     private const int Day = 86_400;
     private const int MaxNamedGuests = 100;
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Day)]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Day)]
     [Description(
         "Drains a node for maintenance: migrates all its guests to other nodes, one at a time. "
             + "Guests that cannot move stay and are listed. Stops at the first failure."
@@ -75,7 +75,7 @@ internal sealed class EvacuationTools(
         return new(plan, (run, cancellationToken) => EvacuateAsync(node, request, assignment, run, cancellationToken));
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Day)]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Day)]
     [Description(
         "Migrates guests back to a node after maintenance, one at a time. "
             + "Guests that cannot move stay and are listed. Stops at the first failure."

@@ -14,7 +14,6 @@ internal sealed class SettingTools(TargetResolver resolver, SettingChanger chang
 
     [Tool(
         Tier.Red,
-        Outside = true,
         AdminApproves = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = FiveMinutes,

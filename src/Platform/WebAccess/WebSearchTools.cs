@@ -15,7 +15,7 @@ internal sealed class WebSearchTools(
 )
 {
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Tool(Tier.Green, Scope = ScopeAccess.AnyScope),
         Description("Searches the web. Returns titles, URLs and snippets; fetch_webpage reads a result.")
     ]
     [Examples(

@@ -12,7 +12,7 @@ internal sealed class WebTools(PublicWebClient web, WebExfiltrationGuard guard)
     private const int MaxTextLength = 5_000;
 
     [
-        Tool(Tier.Green, Outside = true),
+        Tool(Tier.Green),
         Description("Fetches a web page and returns its main text (up to 5,000 characters) and its links.")
     ]
     [Examples(

@@ -182,10 +182,7 @@ public sealed class FileConsentTests : IDisposable
         private readonly string _content = Content;
 
         [Tool(Tier.Green, Outside = false), ReturnsFileContent, Description("Reads a file.")]
-        public string ReadText(
-            [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef guest,
-            RemotePath path
-        ) => _content;
+        public string ReadText([Target(Kind.Guest, NoSelector = true)] GuestRef guest, RemotePath path) => _content;
 
         [Tool(Tier.Green, Outside = false), ReturnsFileContent(OnlyWith = "text"), Description("Searches files.")]
         public string SearchText([MaxLength(20)] string? text = null) => text is null ? "app.conf" : _content;
@@ -194,10 +191,11 @@ public sealed class FileConsentTests : IDisposable
         public string RunReadCommand([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest, ReadCommand command) =>
             _content;
 
-        [Tool(Tier.Orange, Outside = false, Plan = nameof(PlanEdit)), ReturnsFileContent, Description("Edits a file.")]
-        public string EditText([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest) => _content;
-
-        private static Plan PlanEdit() =>
-            new() { Summary = "Edit a file.", Blocks = [new("app.conf", PlanBlockKind.Diff, [$"-{Content}"])] };
+        [Tool(Tier.Orange, Outside = false), ReturnsFileContent, Description("Edits a file.")]
+        public Planned<string> EditText([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest) =>
+            new(
+                new() { Summary = "Edit a file.", Blocks = [new("app.conf", PlanBlockKind.Diff, [$"-{Content}"])] },
+                (_, _) => Task.FromResult(_content)
+            );
     }
 }

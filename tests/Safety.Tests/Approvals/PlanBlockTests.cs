@@ -227,29 +227,27 @@ public sealed class PlanBlockTests : IDisposable
 
         public string Context { get; set; } = " line";
 
-        [Tool(Tier.Orange, Outside = false, Plan = nameof(PlanScript), Outline = nameof(OutlineScript))]
+        [Tool(Tier.Orange, Outside = false, Outline = nameof(OutlineScript))]
         [Description("Runs a script.")]
-        public string RunScript(
+        public Planned<string> RunScript(
             [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-            [MaxLength(30_000)] string script,
-            ToolRun run
+            [MaxLength(30_000)] string script
         )
         {
-            Runs.Add($"{run.ApprovedBy}: {script}");
-            return $"ran in {guest}";
-        }
-
-        private static StepOutline OutlineScript(string script) =>
-            new() { Changes = [], Blocks = [new("Script", PlanBlockKind.Script, script.Split('\n'))] };
-
-        private Plan PlanScript(string script)
-        {
             Plans++;
-            return new()
+            var plan = new Plan
             {
                 Summary = "Run a script.",
                 Blocks = [.. OutlineScript(script).Blocks, new("Edit", PlanBlockKind.Diff, [Context])],
             };
+            return new(plan, (run, _) =>
+            {
+                Runs.Add($"{run.ApprovedBy}: {script}");
+                return Task.FromResult($"ran in {guest}");
+            });
         }
+
+        private static StepOutline OutlineScript(string script) =>
+            new() { Changes = [], Blocks = [new("Script", PlanBlockKind.Script, script.Split('\n'))] };
     }
 }

@@ -9,19 +9,15 @@ internal sealed class PlannedTools
 
     public List<Plan> Runs { get; } = [];
 
-    [Tool(Tier.Red, Outside = false, Plan = nameof(PlanCall)), Description("Restarts a guest.")]
-    public string Restart([Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest, ToolRun run) =>
-        Record(guest, run);
+    [Tool(Tier.Red, Outside = false), Description("Restarts a guest.")]
+    public Planned<string> Restart([Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest) => PlanCall(guest);
 
-    [Tool(Tier.Red, Outside = false, Plan = nameof(PlanCall)), Description("Erases a guest.")]
-    public string Shred([Target(Kind.Guest, Effect = Effect.Removes)] GuestRef guest, ToolRun run) =>
-        Record(guest, run);
+    [Tool(Tier.Red, Outside = false), Description("Erases a guest.")]
+    public Planned<string> Shred([Target(Kind.Guest)] GuestRef guest) => PlanCall(guest);
 
-    private Plan PlanCall(GuestRef guest) => PlanFor(guest.Id.Value);
-
-    private string Record(GuestRef guest, ToolRun run)
-    {
-        Runs.Add(run.Plan!);
-        return $"changed {guest.Id}";
-    }
+    private Planned<string> PlanCall(GuestRef guest) => new(PlanFor(guest.Id.Value), (run, _) =>
+        {
+            Runs.Add(run.Plan!);
+            return Task.FromResult($"changed {guest.Id}");
+        });
 }

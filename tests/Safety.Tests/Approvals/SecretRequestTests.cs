@@ -171,18 +171,22 @@ public sealed class SecretRequestTests : IDisposable
 
         public List<string?> Received { get; } = [];
 
-        [Tool(Tier.Red, Outside = false, Plan = nameof(PlanAttachShare)), Description("Attaches a share.")]
-        public string AttachShare([Target(Kind.Guest)] GuestRef guest, [Length(5, 64)] SecretText? password = null)
+        [Tool(Tier.Red, Outside = false), Description("Attaches a share.")]
+        public Planned<string> AttachShare(
+            [Target(Kind.Guest)] GuestRef guest,
+            [Length(5, 64)] SecretText? password = null
+        )
         {
-            Received.Add(password?.Reveal());
-            return $"attached to {guest.Id}";
-        }
-
-        private Plan PlanAttachShare(GuestRef guest, SecretText? password) =>
-            new()
+            var plan = new Plan
             {
                 Summary = $"Attach the share to {guest.Id}.",
                 AsksForSecret = NeedsPassword && password is null ? new("password", "Password") : null,
             };
+            return new(plan, (run, _) =>
+            {
+                Received.Add((password ?? run.EnteredSecret)?.Reveal());
+                return Task.FromResult($"attached to {guest.Id}");
+            });
+        }
     }
 }

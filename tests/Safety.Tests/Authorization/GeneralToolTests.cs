@@ -88,12 +88,21 @@ public sealed class GeneralToolTests : IDisposable
 
         public List<CallOrigin> Origins { get; } = [];
 
-        [Tool(Tier.Red, Outside = false, Plan = nameof(Plan), Outline = nameof(Outline))]
+        [Tool(Tier.Red, Outside = false, Outline = nameof(Outline))]
         [ClusterWide, Description("Changes any setting.")]
-        public string Configure(ApiArguments values)
+        public Planned<string> Configure(ApiArguments values, CallOrigin origin)
         {
-            Done.Add(Read(values, "guest")!);
-            return "done";
+            Origins.Add(origin);
+            if (Read(values, "after") is { } needed && !Done.Contains(needed))
+            {
+                throw new WrongStateException("Not yet.");
+            }
+
+            return new(new() { Summary = "Configure.", Touches = ListTargets(values) }, (_, _) =>
+            {
+                Done.Add(Read(values, "guest")!);
+                return Task.FromResult("done");
+            });
         }
 
         [Tool(Tier.Red, Outside = false, AdminApproves = true), ClusterWide, Description("Changes all settings.")]
@@ -110,13 +119,5 @@ public sealed class GeneralToolTests : IDisposable
             [new(new(Kind.Guest, Read(values, "guest")!, "lab"), Effect.Changes)];
 
         private static StepOutline Outline(ApiArguments values) => new() { Targets = ListTargets(values) };
-
-        private Plan Plan(ApiArguments values, CallOrigin origin)
-        {
-            Origins.Add(origin);
-            return Read(values, "after") is { } needed && !Done.Contains(needed)
-                ? throw new WrongStateException("Not yet.")
-                : new() { Summary = "Configure.", Touches = ListTargets(values) };
-        }
     }
 }

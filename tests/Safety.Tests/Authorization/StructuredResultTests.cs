@@ -55,7 +55,7 @@ public sealed class StructuredResultTests : IDisposable
     {
         private readonly string _log = Log;
 
-        [Tool(Tier.Yellow, Outside = true), ClusterWide, Description("Runs a task.")]
+        [Tool(Tier.Yellow), ClusterWide, Description("Runs a task.")]
         public Report RunTask(bool succeeds) => new(succeeds, _log);
     }
 }

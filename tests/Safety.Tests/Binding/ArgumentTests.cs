@@ -294,7 +294,7 @@ public sealed class ArgumentTests : IDisposable
         private int _calls;
 
         [Tool(Tier.Green, Outside = false), System.ComponentModel.Description("Looks.")]
-        public int Look(NodeName node, [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest) =>
+        public int Look(NodeName node, [Target(Kind.Guest)] GuestRef guest) =>
             _calls += node.Value.Length + guest.Id.Value;
     }
 }

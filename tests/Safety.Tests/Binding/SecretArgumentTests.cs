@@ -14,14 +14,13 @@ public sealed class SecretArgumentTests
     {
         public string? Received { get; private set; }
 
-        [Tool(Tier.Red, Outside = false, Plan = nameof(PlanSetPassword)), ClusterWide, Description("Sets a password.")]
-        public string SetPassword([Length(5, 64)] SecretText password)
-        {
-            Received = password.Reveal();
-            return "done";
-        }
-
-        private static Plan PlanSetPassword(SecretText password) => new() { Summary = $"Set it to {password}." };
+        [Tool(Tier.Red, Outside = false), ClusterWide, Description("Sets a password.")]
+        public Planned<string> SetPassword([Length(5, 64)] SecretText password) =>
+            new(new() { Summary = $"Set it to {password}." }, (_, _) =>
+            {
+                Received = password.Reveal();
+                return Task.FromResult("done");
+            });
     }
 
     [Fact]

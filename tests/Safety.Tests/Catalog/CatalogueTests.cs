@@ -43,10 +43,21 @@ public sealed class CatalogueTests
         public string Act() => Run();
     }
 
-    private sealed class NoOutsideFlag : ToolsetBase
+    private sealed class Defaults : ToolsetBase
     {
         [Tool(Tier.Green), Description("x")]
-        public string Act() => Run();
+        public string Read([Target(Kind.Node)] NodeName node) => Run() + node;
+
+        [Tool(Tier.Green), Description("x")]
+        public string Declare([Target(Kind.Node, Effect = Effect.Changes)] NodeName node) => Run() + node;
+
+        [Tool(Tier.Green, Raise = nameof(Higher)), Description("x")]
+        public string Escalate([Target(Kind.Node)] NodeName node) => Run() + node;
+
+        [Tool(Tier.Yellow), Description("x")]
+        public string Write([Target(Kind.Node)] NodeName node) => Run() + node;
+
+        private static Raised Higher() => new(Tier.Red, "x");
     }
 
     private sealed class NoTarget : ToolsetBase
@@ -61,26 +72,39 @@ public sealed class CatalogueTests
         public string Act([Target(Kind.Guest)] string guest) => Run() + guest;
     }
 
-    private sealed class NoPlan : ToolsetBase
+    private sealed class PlanWithRun : ToolsetBase
     {
-        [Tool(Tier.Red, Outside = false, Plan = "Missing"), Description("x"), ClusterWide]
+        [Tool(Tier.Red, Outside = false), Description("x"), ClusterWide]
+        public Planned<string> Act(ToolRun run) =>
+            new(new() { Summary = run.AuditId }, (_, _) => Task.FromResult(Run()));
+    }
+
+    private sealed class OriginWithoutPlan : ToolsetBase
+    {
+        [Tool(Tier.Red, Outside = false), Description("x"), ClusterWide]
+        public string Act(CallOrigin origin) => Run() + origin;
+    }
+
+    private sealed class NoOutline : ToolsetBase
+    {
+        [Tool(Tier.Red, Outside = false, Outline = "Missing"), Description("x"), ClusterWide]
         public string Act() => Run();
     }
 
-    private sealed class WrongPlan : ToolsetBase
+    private sealed class WrongOutline : ToolsetBase
     {
-        [Tool(Tier.Red, Outside = false, Plan = nameof(Preview)), Description("x"), ClusterWide]
+        [Tool(Tier.Red, Outside = false, Outline = nameof(Outline)), Description("x"), ClusterWide]
         public string Act(string what) => Run() + what;
 
-        public string Preview(string what) => Run() + what;
+        public static string Outline(string what) => what;
     }
 
-    private sealed class PlanWithExtraParameter : ToolsetBase
+    private sealed class RaiseWithExtraParameter : ToolsetBase
     {
-        [Tool(Tier.Red, Outside = false, Plan = nameof(Preview)), Description("x"), ClusterWide]
+        [Tool(Tier.Yellow, Outside = false, Raise = nameof(Higher)), Description("x"), ClusterWide]
         public string Act(string what) => Run() + what;
 
-        public Plan Preview(string other) => new() { Summary = Run() + other };
+        public static Raised Higher(string other) => new(Tier.Red, other);
     }
 
     private sealed class WrongRaise : ToolsetBase
@@ -115,17 +139,18 @@ public sealed class CatalogueTests
         {
             { new NoTier(), "NoTier.Act: the tier is invalid" },
             { new NoDescription(), "NoDescription.Act: [Description] is missing" },
-            {
-                new NoOutsideFlag(),
-                "NoOutsideFlag.Act: set Outside = true if the result contains untrusted text, or Outside = false otherwise"
-            },
             { new NoTarget(), "NoTarget.Act: a tool above Green needs a [Target] parameter or [ClusterWide]" },
             { new WrongTarget(), "WrongTarget.Act: guest cannot identify a Guest" },
-            { new NoPlan(), "NoPlan.Act: expected exactly one method named Missing" },
-            { new WrongPlan(), "WrongPlan.Act: Preview must return a Plan" },
             {
-                new PlanWithExtraParameter(),
-                "PlanWithExtraParameter.Act: Preview takes other, which the tool does not"
+                new PlanWithRun(),
+                "PlanWithRun.Act: a tool that returns a plan cannot take a ToolRun, because it is called before the run starts"
+            },
+            { new OriginWithoutPlan(), "OriginWithoutPlan.Act: only a tool that returns a plan can take a CallOrigin" },
+            { new NoOutline(), "NoOutline.Act: expected exactly one method named Missing" },
+            { new WrongOutline(), "WrongOutline.Act: Outline must return a StepOutline" },
+            {
+                new RaiseWithExtraParameter(),
+                "RaiseWithExtraParameter.Act: Higher takes other, which the tool does not"
             },
             { new WrongRaise(), "WrongRaise.Act: Higher must be static" },
             { new Hidden(), "Hidden.Act: a tool must be a public, non-generic instance method" },
@@ -139,6 +164,27 @@ public sealed class CatalogueTests
             [problem],
             Assert.Throws<ToolCatalogueException>(() => ToolCatalogue.Of(new ValidTool(), toolset)).Problems
         );
+
+    [Fact]
+    public void A_result_is_untrusted_unless_the_tool_declares_otherwise()
+    {
+        var catalogue = ToolCatalogue.Of(new Defaults(), new ValidTool());
+
+        Assert.True(catalogue.Find("read")!.Outside);
+        Assert.False(catalogue.Find("look")!.Outside);
+    }
+
+    [Theory]
+    [InlineData("read", Effect.Reads)]
+    [InlineData("declare", Effect.Changes)]
+    [InlineData("escalate", Effect.Removes)]
+    [InlineData("write", Effect.Removes)]
+    public void A_target_is_read_by_default_only_if_the_tool_is_always_green(string tool, Effect expected)
+    {
+        var parameter = Assert.Single(ToolCatalogue.Of(new Defaults()).Find(tool)!.Parameters.Members);
+
+        Assert.Equal(expected, parameter.Target!.Effect);
+    }
 
     [Fact]
     public void B08_unsupported_parameter_types_are_reported() =>

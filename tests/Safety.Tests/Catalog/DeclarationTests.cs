@@ -184,7 +184,7 @@ public sealed class DeclarationTests
 
     private sealed class UntrustedOutput : ToolsetBase
     {
-        [Tool(Tier.Yellow, Outside = true), Description("x")]
+        [Tool(Tier.Yellow), Description("x")]
         public string Act([Target(Kind.Guest)] GuestRef guest) => Run(guest);
     }
 

@@ -67,8 +67,9 @@ public sealed class FixCommandTests : IDisposable
     {
         private readonly string _advice = string.Join(" and ", Commands);
 
-        [Tool(Tier.Red, Outside = false, Plan = nameof(PlanRefuse)), Description("Is refused by its plan.")]
-        public string Refuse([Target(Kind.Guest)] GuestRef guest) => $"{guest}: {_advice}";
+        [Tool(Tier.Red, Outside = false), Description("Is refused by its plan.")]
+        public Planned<string> Refuse([Target(Kind.Guest)] GuestRef guest) =>
+            throw new WrongStateException($"{guest}: {_advice}").WithFixCommands(Commands);
 
         [Tool(Tier.Red, Outside = false), Description("Fails with an inner exception.")]
         public string FailInside([Target(Kind.Guest)] GuestRef guest) =>
@@ -85,8 +86,5 @@ public sealed class FixCommandTests : IDisposable
         [Tool(Tier.Red, Outside = false), Description("Fails with a shortened message.")]
         public string FailBriefly([Target(Kind.Guest)] GuestRef guest) =>
             throw new InvalidOperationException($"{guest}: {_advice[..^1]}").WithFixCommands(Commands);
-
-        private Plan PlanRefuse(GuestRef guest) =>
-            throw new WrongStateException($"{guest}: {_advice}").WithFixCommands(Commands);
     }
 }

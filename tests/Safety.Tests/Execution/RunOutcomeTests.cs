@@ -60,19 +60,15 @@ public sealed class RunOutcomeTests : IDisposable
             await WaitAsync(run, cancellationToken);
         }
 
-        [Tool(Tier.Green, Outside = true, TimeoutSeconds = 30), Description("Reads until it is stopped.")]
-        public Task ReadOnAsync(
-            [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
-            ToolRun run,
-            CancellationToken cancellationToken
-        )
+        [Tool(Tier.Green, TimeoutSeconds = 30), Description("Reads until it is stopped.")]
+        public Task ReadOnAsync([Target(Kind.Guest)] GuestRef guest, ToolRun run, CancellationToken cancellationToken)
         {
             run.Started($"UPID:pve1:{guest.Id}");
             return WaitAsync(run, cancellationToken);
         }
 
         [Tool(Tier.Green, Outside = false), Description("Reads and loses the answer.")]
-        public string ReadLost([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest) =>
+        public string ReadLost([Target(Kind.Guest)] GuestRef guest) =>
             throw new OutcomeUnknownException($"the answer about {Enter(guest)} was lost");
 
         [

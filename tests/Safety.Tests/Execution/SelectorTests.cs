@@ -146,33 +146,27 @@ public sealed class SelectorTests : IDisposable
 
         public int Broken { get; set; }
 
-        [Tool(Tier.Green, Outside = true), Description("Lists disks.")]
-        public Disk[] ListDisks([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest) =>
-            [new($"disk-{guest}", _comment)];
+        [Tool(Tier.Green), Description("Lists disks.")]
+        public Disk[] ListDisks([Target(Kind.Guest)] GuestRef guest) => [new($"disk-{guest}", _comment)];
 
-        [Tool(Tier.Green, Outside = true), Description("Counts cores.")]
-        public CoreCount CountCores([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest) =>
+        [Tool(Tier.Green), Description("Counts cores.")]
+        public CoreCount CountCores([Target(Kind.Guest)] GuestRef guest) =>
             guest.Id.Value == Broken ? throw new IOException("No answer.") : new(2);
 
         [Tool(Tier.Green, Outside = false), Description("Lists alarms.")]
-        public string ListAlarms([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null) =>
-            guest is null ? "all" : _comment;
+        public string ListAlarms([Target(Kind.Guest)] GuestRef? guest = null) => guest is null ? "all" : _comment;
 
         [Tool(Tier.Green, Outside = false), Description("Costs money.")]
-        public string StudyGuest([Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef guest) =>
-            $"{guest} {_comment}";
+        public string StudyGuest([Target(Kind.Guest, NoSelector = true)] GuestRef guest) => $"{guest} {_comment}";
 
-        [Tool(Tier.Yellow, Outside = true, Plan = nameof(PlanPeek)), Description("Reads in a guest."), ChangesNothing]
-        public string PeekInside([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest) =>
-            guest.Id.Value == Broken ? "the plan was skipped" : $"inside {guest}";
+        [Tool(Tier.Yellow), Description("Reads in a guest."), ChangesNothing]
+        public Planned<string> PeekInside([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest) =>
+            guest.Id.Value == Broken
+                ? throw new WrongStateException("It is not running.")
+                : new(new() { Summary = "Peek." }, (_, _) => Task.FromResult($"inside {guest}"));
 
         [Tool(Tier.Yellow, Outside = false), Description("Starts guests.")]
         public string WakeGuests([Target(Kind.Guest, Effect = Effect.Adds)] IReadOnlyList<GuestRef> guests) =>
             $"{guests.Count} {_comment}";
-
-        private Plan PlanPeek(GuestRef guest) =>
-            guest.Id.Value == Broken
-                ? throw new WrongStateException("It is not running.")
-                : new() { Summary = "Peek." };
     }
 }

@@ -176,7 +176,7 @@ public sealed class TargetResultTests : IDisposable
     {
         public Action<ToolRun>? Work { get; set; }
 
-        [Tool(Tier.Yellow, Outside = true), ClusterWide, Description("Moves guests."), ReadBack("each")]
+        [Tool(Tier.Yellow), ClusterWide, Description("Moves guests."), ReadBack("each")]
         public VerificationTests.CleanResult Move(ToolRun run)
         {
             run.Expect("Moved", "guest", ["a", "b"]);

@@ -131,12 +131,7 @@ public sealed class VerificationTests : IDisposable
 
         public Func<int, CancellationToken, Task<Verification>>? Read { get; set; }
 
-        [
-            Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 3600),
-            ClusterWide,
-            Description("Changes."),
-            ReadBack("the state")
-        ]
+        [Tool(Tier.Yellow, TimeoutSeconds = 3600), ClusterWide, Description("Changes."), ReadBack("the state")]
         public async Task<CleanResult> ChangeAsync(ToolRun run)
         {
             await run.VerifyAsync(token => Read!(++_attempts, token));

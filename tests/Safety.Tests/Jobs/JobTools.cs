@@ -28,7 +28,7 @@ internal sealed class JobTools
 
     public ConcurrentQueue<Caller> Callers { get; } = new();
 
-    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 86_400), ClusterWide, Description("Runs a job.")]
+    [Tool(Tier.Yellow, TimeoutSeconds = 86_400), ClusterWide, Description("Runs a job.")]
     [ReadBack("each step's own", MayChangeNothing = true)]
     public async Task<string> RunJobAsync(
         string title,
@@ -42,13 +42,14 @@ internal sealed class JobTools
         return $"{title}: {steps.Count}";
     }
 
-    [Tool(Tier.Red, Outside = false, Plan = nameof(PlanTune)), Description("Changes a guest."), ReadBack("the guest")]
-    public string Tune([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest, ToolRun run, int level = 1)
-    {
-        Callers.Enqueue(run.Caller);
-        run.Report(Verification);
-        return Change(guest, $"tune {guest.Id} to {level}");
-    }
+    [Tool(Tier.Red, Outside = false), Description("Changes a guest."), ReadBack("the guest")]
+    public Planned<string> Tune([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest, int level = 1) =>
+        new(AdjustPlan(new() { Summary = $"Tune {guest} to {level}.", Undo = "tune it back" }), (run, _) =>
+        {
+            Callers.Enqueue(run.Caller);
+            run.Report(Verification);
+            return Task.FromResult(Change(guest, $"tune {guest.Id} to {level}"));
+        });
 
     [Tool(Tier.Red, Outside = false), Description("Creates a guest.")]
     public string CreateGuest(
@@ -69,56 +70,56 @@ internal sealed class JobTools
         return Change(guest, $"off {guest.Id}");
     }
 
-    [Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanPowerOn)), Description("Powers a guest on.")]
-    public string PowerOn([Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest)
-    {
-        Stopped.TryRemove(guest.Id.Value, out _);
-        return Change(guest, $"on {guest.Id}");
-    }
+    [Tool(Tier.Yellow, Outside = false), Description("Powers a guest on.")]
+    public Planned<string> PowerOn([Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest) =>
+        new(PlanPowerOn(guest), (_, _) =>
+        {
+            Stopped.TryRemove(guest.Id.Value, out _);
+            return Task.FromResult(Change(guest, $"on {guest.Id}"));
+        });
 
-    [Tool(Tier.Red, Outside = false, Plan = nameof(PlanErase), Outline = nameof(OutlineErase))]
+    [Tool(Tier.Red, Outside = false, Outline = nameof(OutlineErase))]
     [Description("Erases a stopped guest.")]
-    public string Erase([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest) =>
-        Change(guest, $"erase {guest.Id}");
+    public Planned<string> Erase([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest) =>
+        new(PlanErase(guest), (_, _) => Task.FromResult(Change(guest, $"erase {guest.Id}")));
 
-    [
-        Tool(Tier.Red, Outside = false, Plan = nameof(PlanErase)),
-        Description("Erases a stopped guest, and has no outline.")
-    ]
-    public string Wipe([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest) =>
-        Change(guest, $"wipe {guest.Id}");
+    [Tool(Tier.Red, Outside = false), Description("Erases a stopped guest, and has no outline.")]
+    public Planned<string> Wipe([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest) =>
+        new(PlanErase(guest), (_, _) => Task.FromResult(Change(guest, $"wipe {guest.Id}")));
 
-    [Tool(Tier.Yellow, Outside = true, Plan = nameof(PlanPowerOn)), Description("Probes a stopped guest.")]
+    [Tool(Tier.Yellow), Description("Probes a stopped guest.")]
     [ChangesNothing]
-    public string Probe([Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest) =>
-        Cluster.RecordEffect($"probe {guest.Id}");
+    public Planned<string> Probe([Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest) =>
+        new(PlanPowerOn(guest), (_, _) => Task.FromResult(Cluster.RecordEffect($"probe {guest.Id}")));
 
     [Tool(Tier.Yellow, Outside = false), Description("Labels a guest.")]
     public string Label([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest) =>
         Change(guest, $"label {guest.Id}");
 
     [Tool(Tier.Green, Outside = false, Waits = WaitKind.Check), Description("Waits for a check.")]
-    public string WaitForCheck([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest)
+    public string WaitForCheck([Target(Kind.Guest)] GuestRef guest)
     {
         DuringStep();
         return Cluster.RecordRead($"check {guest.Id}");
     }
 
     [Tool(Tier.Green, Outside = false, Waits = WaitKind.Task), Description("Waits for a task.")]
-    public string WaitForTask([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest)
+    public string WaitForTask([Target(Kind.Guest)] GuestRef guest)
     {
         DuringStep();
         return Cluster.RecordRead($"task {guest.Id}");
     }
 
-    [Tool(Tier.Red, Outside = false, Plan = nameof(PlanSetNotes)), Description("Replaces the notes, and has an undo.")]
-    public object SetNotes([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest, string text)
-    {
-        var before = Cluster.GuestNotes.GetValueOrDefault(guest.Id.Value, "");
-        Cluster.GuestNotes[guest.Id.Value] = text;
-        Change(guest, $"notes {guest.Id}");
-        return new { undo = new { tool = "set_notes", args = new { guest = guest.Id.Value, text = before } } };
-    }
+    [Tool(Tier.Red, Outside = false), Description("Replaces the notes, and has an undo.")]
+    public Planned<object> SetNotes([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest, string text) =>
+        new(new() { Summary = $"Set the notes to {text}", Changes = [new("Notes", null, text)] }, (_, _) =>
+        {
+            var before = Cluster.GuestNotes.GetValueOrDefault(guest.Id.Value, "");
+            Cluster.GuestNotes[guest.Id.Value] = text;
+            Change(guest, $"notes {guest.Id}");
+            var undo = new { tool = "set_notes", args = new { guest = guest.Id.Value, text = before } };
+            return Task.FromResult<object>(new { undo });
+        });
 
     [Tool(Tier.Red, Outside = false), Description("Publishes a text.")]
     public string PostNotes([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest, string text) =>
@@ -131,13 +132,7 @@ internal sealed class JobTools
     [Tool(Tier.Orange, Outside = false), Description("Stops a guest in a power cut.")]
     public string RunPowerPlan([Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest) => CutPower(guest);
 
-    private static Plan PlanSetNotes(string text) =>
-        new() { Summary = $"Set the notes to {text}", Changes = [new("Notes", null, text)] };
-
     private static StepOutline OutlineErase() => new() { Warnings = [Erases] };
-
-    private Plan PlanTune(GuestRef guest, int level) =>
-        AdjustPlan(new() { Summary = $"Tune {guest} to {level}.", Undo = "tune it back" });
 
     private Plan PlanPowerOn(GuestRef guest) =>
         Stopped.ContainsKey(guest.Id.Value)

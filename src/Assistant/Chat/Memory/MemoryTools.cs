@@ -50,7 +50,7 @@ internal sealed class MemoryTools(
     }
 
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Tool(Tier.Green, Scope = ScopeAccess.AnyScope),
         Description(
             "Searches what is remembered about the user: facts, preferences, past actions and "
                 + "conversations. Best match first, with date and ID. Search for 'everything' to list the newest."

@@ -18,7 +18,7 @@ internal sealed class CameraAnalysisTools(
     TimeProvider clock
 )
 {
-    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 200), ClusterWide]
+    [Tool(Tier.Yellow, TimeoutSeconds = 200), ClusterWide]
     [Description(
         "Asks a vision model a question about a camera's current image. "
             + "Models outside the local network see only cameras that an administrator has allowed."

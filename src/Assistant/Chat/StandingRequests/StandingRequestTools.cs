@@ -100,7 +100,7 @@ internal sealed class StandingRequestTools(
         CancellationToken cancellationToken = default
     ) => PlanAdd(await factory.CreateScheduledAsync(schedule, new(question, until, timeZone), cancellationToken));
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope)]
     [Description("Lists the user's standing requests and scheduled reports, with what has been seen so far.")]
     [Examples(
         "show my standing requests",

@@ -17,7 +17,7 @@ internal sealed class InvestigationTools(
     public const string Name = "investigate";
 
     [
-        Tool(Tier.Green, Outside = true, MinRole = Role.Operator, TimeoutSeconds = 300),
+        Tool(Tier.Green, MinRole = Role.Operator, TimeoutSeconds = 300),
         Description(
             "Investigates why a guest, node, storage or the cluster failed or is slow. A model reads logs, metrics "
                 + "and changes, and reports a cause, a confidence and claims whose quotes the server has checked. "
@@ -48,7 +48,7 @@ internal sealed class InvestigationTools(
     public async Task<InvestigationResult> InvestigateAsync(
         ToolRun run,
         [Length(1, 500), Description("the user's question")] string? question = null,
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef? guest = null,
+        [Target(Kind.Guest, NoSelector = true)] GuestRef? guest = null,
         NodeName? node = null,
         StorageId? storage = null,
         Symptom symptom = Symptom.Unspecified,

@@ -9,7 +9,7 @@ namespace Jarvis.Assistant.Investigation;
 internal sealed class ChangeTools(ChangeTimeline timeline, TargetResolver resolver, TimeProvider clock)
 {
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Tool(Tier.Green, Scope = ScopeAccess.AnyScope),
         Description(
             "Lists what changed on a guest, a node or the cluster, newest first: configuration changes with old and "
                 + "new values and the user, package upgrades, migrations, reboots and tasks. If an entry has "
@@ -47,7 +47,7 @@ internal sealed class ChangeTools(ChangeTimeline timeline, TargetResolver resolv
     [ShowTable("clusters.entries", "Change: summary | Node: {?!vmid}{node} | at | user | Notes: failed: {error}")]
     [ShowText("{?clusters.truncated}There are more changes. Name a guest, a node or a shorter period.")]
     public async Task<ChangeTimelineResult> GetChangeTimelineAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        [Target(Kind.Guest)] GuestRef? guest = null,
         [Description("ignored if guest is set")] NodeName? node = null,
         [Range(1, ChangeTimeline.MaxHours), Description("how far to look back")] int hours = 24,
         [Range(1, 200)] int limit = 50,

@@ -10,7 +10,7 @@ namespace Jarvis.Assistant.Investigation;
 internal sealed class DiagnosisTools(TargetResolver resolver, DiagnosisService diagnosis)
 {
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters),
+        Tool(Tier.Green, Scope = ScopeAccess.WholeClusters),
         Description(
             "Finds the cause of a crash, reboot, failed task or replication, stale lock, slow guest, failing service, "
                 + "storage error or node outage from logs, measurements and recent changes. Without a "

@@ -22,7 +22,7 @@ internal sealed class LabTools(LabRecordReader reader, TargetResolver resolver)
     /// <summary>A caller that names no part often needs only the start and the link.</summary>
     private const int MaxOverviewPageLength = 5_000;
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope)]
     [Description(
         "The documentation of the lab, as Markdown that Jarvis keeps current: nodes, guests with purpose, addresses "
             + "and start order, apps and ports, storages, backups, dependencies and recent changes. To document the "

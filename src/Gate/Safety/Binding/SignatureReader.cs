@@ -9,7 +9,12 @@ namespace Jarvis.Safety;
 /// Derives tool parameters from a method or constructor signature. Unsupported parameters are collected as startup
 /// errors.
 /// </summary>
-internal sealed class SignatureReader(string location, ICollection<string> problems, PathPolicy pathPolicy)
+internal sealed class SignatureReader(
+    string location,
+    ICollection<string> problems,
+    PathPolicy pathPolicy,
+    Effect defaultEffect
+)
 {
     public const int DefaultMaxLength = 10_000;
     public const int DefaultMaxItems = 100;
@@ -47,6 +52,7 @@ internal sealed class SignatureReader(string location, ICollection<string> probl
         }
 
         var target = parameter.GetCustomAttribute<TargetAttribute>();
+        target?.ApplyDefault(defaultEffect);
         if (target is not null && !CanIdentify(target.Kind, GetElementType(type) ?? type))
         {
             problems.Add($"{location}: {parameter.Name} cannot identify a {target.Kind}");
@@ -144,7 +150,7 @@ internal sealed class SignatureReader(string location, ICollection<string> probl
         {
             return new RecordType(
                 constructor,
-                new SignatureReader($"{location}: {parameter.Name}", problems, pathPolicy).Read(members)
+                new SignatureReader($"{location}: {parameter.Name}", problems, pathPolicy, defaultEffect).Read(members)
             );
         }
 

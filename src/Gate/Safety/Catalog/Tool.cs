@@ -7,11 +7,9 @@ namespace Jarvis.Safety;
 public sealed class Tool
 {
     private readonly ToolMethod _body;
-    private readonly ToolMethod? _plan;
     private readonly ToolMethod? _escalate;
     private readonly ToolMethod? _outline;
     private readonly Lazy<JsonElement?> _resultSchema;
-    private readonly bool _returnsPlan;
     private Func<object>? _getToolset;
 
     internal Tool(
@@ -23,7 +21,6 @@ public sealed class Tool
         ObjectType parameters,
         Type resultType,
         ToolMethod body,
-        ToolMethod? plan,
         ToolMethod? escalate,
         ToolMethod? outline
     )
@@ -48,7 +45,6 @@ public sealed class Tool
         MayChangeNothing = declaration.GetCustomAttribute<ReadBackAttribute>()?.MayChangeNothing is true;
         FileContent = declaration.GetCustomAttribute<ReturnsFileContentAttribute>();
         _body = body;
-        _plan = plan;
         _escalate = escalate;
         _outline = outline;
         Waits = attribute.Waits;
@@ -56,8 +52,8 @@ public sealed class Tool
         RunsJob = parameters.Members.Any(m => m.Type == typeof(IReadOnlyList<JobStepCall>));
         TakesApiArguments = parameters.Members.Any(m => m.Type == typeof(ApiArguments));
         Schema = JsonSerializer.SerializeToElement(parameters.Schema(), SafetyJson.Default.JsonObject);
-        _returnsPlan = resultType.IsAssignableTo(typeof(Planned));
-        ResultType = _returnsPlan ? resultType.GetGenericArguments().FirstOrDefault(typeof(void)) : resultType;
+        HasPlan = resultType.IsAssignableTo(typeof(Planned));
+        ResultType = HasPlan ? resultType.GetGenericArguments().FirstOrDefault(typeof(void)) : resultType;
         _resultSchema = new(() => OutputPolicy.GetResultSchema(ResultType));
     }
 
@@ -135,7 +131,8 @@ public sealed class Tool
     /// <inheritdoc cref="ToolAttribute.PlansManyGuests"/>
     public bool PlansManyGuests { get; }
 
-    public bool HasPlan => _returnsPlan || _plan is not null;
+    /// <summary>Whether the tool returns a <see cref="Planned"/>.</summary>
+    public bool HasPlan { get; }
 
     public bool CanBeRaised => _escalate is not null;
 
@@ -192,7 +189,7 @@ public sealed class Tool
         ToolRun run,
         CancellationToken cancellationToken
     ) =>
-        _returnsPlan && await PlanAsync(values, origin, cancellationToken) is { } planned
+        HasPlan && await PlanAsync(values, origin, cancellationToken) is { } planned
             ? await planned.ApplyAsync(run, cancellationToken)
             : await _body.InvokeAsync(_getToolset?.Invoke(), values, run, cancellationToken);
 
@@ -201,20 +198,7 @@ public sealed class Tool
         object?[] values,
         CallOrigin origin,
         CancellationToken cancellationToken
-    )
-    {
-        if (_plan is not null)
-        {
-            return new Planned<object?>(
-                (Plan)(await _plan.InvokeAsync(_getToolset?.Invoke(), values, origin, cancellationToken))!,
-                (run, token) => _body.InvokeAsync(_getToolset?.Invoke(), values, run, token).AsTask()
-            );
-        }
-
-        return _returnsPlan
-            ? (Planned)(await _body.InvokeAsync(_getToolset?.Invoke(), values, origin, cancellationToken))!
-            : null;
-    }
+    ) => HasPlan ? (Planned)(await _body.InvokeAsync(_getToolset?.Invoke(), values, origin, cancellationToken))! : null;
 
     internal Raised? GetEscalation(object?[] values) =>
         (Raised?)_escalate?.Invoke(null, values, null, CancellationToken.None);

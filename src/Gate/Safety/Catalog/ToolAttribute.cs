@@ -1,22 +1,19 @@
 namespace Jarvis.Safety;
 
 /// <summary>
-/// Declares a public method as a tool. The tier deliberately has no default, and <see cref="Outside"/> must be set
-/// explicitly. A derived attribute can set what a family of tools shares.
+/// Declares a public method as a tool. The tier deliberately has no default. A derived attribute can set what a family
+/// of tools shares.
 /// </summary>
 [AttributeUsage(AttributeTargets.Method)]
 public class ToolAttribute(Tier tier) : Attribute
 {
-    private bool? _outside;
-
     public Tier Tier { get; } = tier;
 
-    /// <summary>Whether the result contains untrusted text, which taints the turn that reads it.</summary>
-    public bool Outside
-    {
-        get => _outside is true;
-        set => _outside = value;
-    }
+    /// <summary>
+    /// Whether the result can contain untrusted text, which taints the turn that reads it. Defaults to true, so a
+    /// trusted result must be declared explicitly.
+    /// </summary>
+    public bool Outside { get; set; } = true;
 
     /// <summary>
     /// Whether the tool sends data out, such as a message or web request. This is refused in a turn that has read
@@ -64,12 +61,6 @@ public class ToolAttribute(Tier tier) : Attribute
     public bool PlansManyGuests { get; set; }
 
     /// <summary>
-    /// The name of the method that describes what the call will do. It takes the tool's parameters, or a subset, and
-    /// returns a <see cref="Jarvis.Safety.Plan"/>.
-    /// </summary>
-    public string? Plan { get; set; }
-
-    /// <summary>
     /// The name of the static method that can escalate the tier. It takes the tool's parameters, or a subset, and
     /// returns a <see cref="Raised"/> or null.
     /// </summary>
@@ -85,25 +76,35 @@ public class ToolAttribute(Tier tier) : Attribute
     /// <summary>What a GREEN tool waits for.</summary>
     public WaitKind Waits { get; set; }
 
-    internal bool DeclaresOutside => _outside is not null;
+    /// <summary>The effect on a target that declares none.</summary>
+    internal Effect DefaultEffect => Tier is Tier.Green && Raise is null ? Effect.Reads : Effect.Removes;
 }
 
 /// <summary>Declares that the parameter identifies a target of the call.</summary>
 [AttributeUsage(AttributeTargets.Parameter | AttributeTargets.Property)]
 public sealed class TargetAttribute(Kind kind) : Attribute
 {
+    private Effect? _effect;
+
     public Kind Kind { get; } = kind;
 
     /// <summary>
-    /// The effect on the target. Defaults to the most severe, so a milder effect must be declared explicitly.
+    /// The effect on the target. A GREEN tool that cannot be raised reads it by default. For any other tool the default
+    /// is the most severe effect, so a milder one must be declared explicitly.
     /// </summary>
-    public Effect Effect { get; set; } = Effect.Removes;
+    public Effect Effect
+    {
+        get => _effect ?? Effect.Removes;
+        set => _effect = value;
+    }
 
     /// <summary>The tool's <c>node</c> argument is a destination, so the target may be on another node.</summary>
     public bool OnAnyNode { get; set; }
 
     /// <summary>The read is too costly to run for many guests, so it takes no selector in place of this guest.</summary>
     public bool NoSelector { get; set; }
+
+    internal void ApplyDefault(Effect effect) => _effect ??= effect;
 }
 
 /// <summary>Declares that a tool above GREEN has no specific target.</summary>

@@ -100,7 +100,9 @@ public sealed class ToolCatalogue
             method.Name.EndsWith("Async", StringComparison.Ordinal) ? method.Name[..^5] : method.Name
         );
         var description = method.GetCustomAttribute<DescriptionAttribute>()?.Description.Trim() ?? "";
-        var signature = new SignatureReader(location, problems, files).Read(method.GetParameters());
+        var signature = new SignatureReader(location, problems, files, attribute.DefaultEffect).Read(
+            method.GetParameters()
+        );
         var objectType = GuestOrSelectorType.Apply(signature, method, attribute);
         var clusterWide = method.IsDefined(typeof(ClusterWideAttribute));
         void Require(bool condition, string problem)
@@ -117,10 +119,6 @@ public sealed class ToolCatalogue
         );
         Require(Enum.IsDefined(attribute.Tier), "the tier is invalid");
         Require(description.Length > 0, "[Description] is missing");
-        Require(
-            attribute.DeclaresOutside,
-            "set Outside = true if the result contains untrusted text, or Outside = false otherwise"
-        );
         Require(
             attribute.TimeoutSeconds is > 0 and <= MaxTimeoutSeconds,
             $"the timeout must be 1 to {MaxTimeoutSeconds} seconds"
@@ -170,33 +168,8 @@ public sealed class ToolCatalogue
             "only a tool that returns a plan can take a CallOrigin"
         );
 
-        var plan = FindCompanionMethod(
-            type,
-            method,
-            attribute.Plan,
-            typeof(Plan),
-            objectType,
-            mustBeStatic: false,
-            Require
-        );
-        var raise = FindCompanionMethod(
-            type,
-            method,
-            attribute.Raise,
-            typeof(Raised),
-            objectType,
-            mustBeStatic: true,
-            Require
-        );
-        var outline = FindCompanionMethod(
-            type,
-            method,
-            attribute.Outline,
-            typeof(StepOutline),
-            objectType,
-            mustBeStatic: true,
-            Require
-        );
+        var raise = FindCompanionMethod(type, method, attribute.Raise, typeof(Raised), objectType, Require);
+        var outline = FindCompanionMethod(type, method, attribute.Outline, typeof(StepOutline), objectType, Require);
         return new Tool(
             name,
             description,
@@ -206,7 +179,6 @@ public sealed class ToolCatalogue
             objectType,
             resultType,
             new ToolMethod(method, objectType.Members),
-            plan is null ? null : new ToolMethod(plan, objectType.Members),
             raise is null ? null : new ToolMethod(raise, objectType.Members),
             outline is null ? null : new ToolMethod(outline, objectType.Members)
         );
@@ -218,7 +190,6 @@ public sealed class ToolCatalogue
         string? name,
         Type returnType,
         ObjectType objectType,
-        bool mustBeStatic,
         Action<bool, string> require
     )
     {
@@ -238,11 +209,8 @@ public sealed class ToolCatalogue
             return null;
         }
 
-        require(
-            (mustBeStatic ? method.ReturnType : ToolMethod.GetResultType(method)) == returnType,
-            $"{name} must return a {returnType.Name}"
-        );
-        require(!mustBeStatic || method.IsStatic, $"{name} must be static");
+        require(method.ReturnType == returnType, $"{name} must return a {returnType.Name}");
+        require(method.IsStatic, $"{name} must be static");
         require(
             method.GetParameters().All(p => p.ParameterType != typeof(ToolRun)),
             $"{name} cannot take a ToolRun, because it is called before the run starts"

@@ -180,7 +180,6 @@ internal sealed class ToolExecutor(KernelContext context)
         )
         {
             Plan = call.Plan,
-            Origin = call.Undo is null ? CallOrigin.Caller : CallOrigin.Undo,
             EnteredSecret = call.EnteredSecret,
             IsApprovedByUser = verdict.Consent is Consent.Approval,
             ApprovedBy = verdict.ApprovedBy,
@@ -344,7 +343,12 @@ internal sealed class ToolExecutor(KernelContext context)
             throw new InvalidOperationException("The call has no checked plan.");
         }
 
-        var origin = call.IsResumed ? CallOrigin.Restart : run.Origin;
+        var origin = call switch
+        {
+            { IsResumed: true } => CallOrigin.Restart,
+            { Undo: not null } => CallOrigin.Undo,
+            _ => CallOrigin.Caller,
+        };
         return await call.Tool.InvokeAsync(call.Values, origin, run, cancellationToken);
     }
 

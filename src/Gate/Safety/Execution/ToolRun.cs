@@ -54,8 +54,6 @@ public sealed class ToolRun
     /// <summary>The plan that was authorized.</summary>
     public Plan? Plan { get; internal init; }
 
-    public CallOrigin Origin { get; internal init; }
-
     /// <summary>The secret that the approver has entered for <see cref="Jarvis.Safety.Plan.AsksForSecret"/>, or null.</summary>
     public SecretText? EnteredSecret { get; internal init; }
 

@@ -13,7 +13,7 @@ internal sealed class ProxmoxReadTools(
     ApiSearch search
 )
 {
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 120)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 120)]
     [Description(
         "GET from the Proxmox API, for settings without a tool: firewall, pools, storage definitions, datacenter options, "
             + "SDN, mappings, users. * as node or VMID reads all, as in /nodes/*/qemu/*/config. Secrets are masked."
@@ -58,7 +58,7 @@ internal sealed class ProxmoxReadTools(
         return reader.ReadAsync(request, fields ?? [], clusters, cancellationToken);
     }
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope)]
     [Description(
         "Finds the paths and parameters of reads and writes in the node's API schema, each with the tool that runs it "
             + "or the reason why none does. A path as the query describes all of its parameters."

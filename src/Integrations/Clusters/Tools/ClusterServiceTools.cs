@@ -138,7 +138,7 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
         );
 
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters),
+        Tool(Tier.Green, Scope = ScopeAccess.WholeClusters),
         Description(
             "The replication jobs on one or all nodes: last run, next run and failure count, failing jobs first."
         )

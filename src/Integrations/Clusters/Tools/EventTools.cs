@@ -20,7 +20,7 @@ internal sealed class EventTools(
     private const string WithheldError = "The Activity page shows the error, which can quote files.";
 
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Tool(Tier.Green, Scope = ScopeAccess.AnyScope),
         Description("Lists events, newest first, filtered by type, severity, source, node, target and time.")
     ]
     [Examples(

@@ -14,7 +14,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
     private static readonly TimeSpan GuestAgentTimeout = TimeSpan.FromSeconds(12);
 
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Tool(Tier.Green, Scope = ScopeAccess.AnyScope),
         Description(
             "A guest's Proxmox configuration: cores, memory, disks, networks, boot order, notes. Passwords are masked."
         )
@@ -130,7 +130,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
     )]
     [ShowList("settings.*", "{.:key}: {.:raw}", Title = "Proxmox configuration", IsDetail = true)]
     public async Task<GuestSettings> GetGuestConfigAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        [Target(Kind.Guest)] GuestRef guest,
         ClusterKey? cluster = null,
         [Description("only these, such as description (the notes), onboot, startup, net"), Format(ValueFormat.Strict)]
         [ExampleValues(
@@ -168,7 +168,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
     }
 
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Tool(Tier.Green, Scope = ScopeAccess.AnyScope),
         Description(
             "A guest's current status from its node: state, lock, uptime, CPU and memory usage, and IP "
                 + "addresses and file systems if available."
@@ -283,7 +283,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
     [ShowTable("fileSystems(usedBytes)", "File system: mountPoint | usedBytes/totalBytes")]
     [ShowText("{?status=running}{?!@status_only}{insideUnknown}")]
     public async Task<GuestStatusReport> GetGuestStatusAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        [Target(Kind.Guest)] GuestRef guest,
         ClusterKey? cluster = null,
         [Description("omit addresses and file systems")] bool statusOnly = false,
         CancellationToken cancellationToken = default
@@ -409,10 +409,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         bool HasGuestText = false
     );
 
-    [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
-        Description("Lists a guest's snapshots, oldest first.")
-    ]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope), Description("Lists a guest's snapshots, oldest first.")]
     [Examples(
         "list the snapshots of {guest}",
         "does {guest} have any snapshots",
@@ -452,7 +449,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
     )]
     [ShowTable("items", "Snapshot: name | Created: at | description | Notes: {?withMemory}with memory")]
     public async Task<IReadOnlyList<SnapshotRow>> GetSnapshotsAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        [Target(Kind.Guest)] GuestRef guest,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )

@@ -8,7 +8,7 @@ namespace Jarvis.Integrations.Clusters;
 /// <summary>Reads the configuration of a node. Notes are untrusted, so the node's status omits them.</summary>
 internal sealed class NodeConfigTools(FanOutQuery fanOut)
 {
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters)]
+    [Tool(Tier.Green, Scope = ScopeAccess.WholeClusters)]
     [Description("A node's notes, subscription, repositories and DNS servers, and whether a kernel awaits a reboot.")]
     [Examples(
         "show the notes of {node}",

@@ -128,7 +128,7 @@ internal sealed class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader jour
         );
 
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters),
+        Tool(Tier.Green, Scope = ScopeAccess.WholeClusters),
         Description(
             "The latest lines of a node's journal, oldest first. With a unit, covers at most the last 7 days. "
                 + "Filters search the last 5,000 lines."

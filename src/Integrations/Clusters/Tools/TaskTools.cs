@@ -24,7 +24,7 @@ internal sealed class TaskTools(
     private static readonly TimeSpan LogCacheDuration = TimeSpan.FromMinutes(1);
 
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Tool(Tier.Green, Scope = ScopeAccess.AnyScope),
         Description(
             "Lists recent Proxmox tasks, including running ones. Can filter by node, guest, kind and time, or to failed tasks."
         )
@@ -99,7 +99,7 @@ internal sealed class TaskTools(
     )]
     public async Task<TaskPage> GetRecentTasksAsync(
         NodeName? node = null,
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        [Target(Kind.Guest)] GuestRef? guest = null,
         [Range(1, MaxTasks)] int limit = 50,
         bool errorsOnly = false,
         TaskKind? kind = null,
@@ -184,7 +184,7 @@ internal sealed class TaskTools(
     }
 
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Tool(Tier.Green, Scope = ScopeAccess.AnyScope),
         Description("The last lines of a task's log, its exit status and, if it failed, the known cause.")
     ]
     [Examples(

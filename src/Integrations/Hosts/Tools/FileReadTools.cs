@@ -21,7 +21,7 @@ internal sealed class FileReadTools(
     private const int MaxReadBytes = 256 * 1024;
     private const int MaxSearchDepth = 12;
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope)]
     [Description("Lists a directory on a node or in a Linux guest, sorted by name.")]
     [Examples(
         "list the files in /var/lib/vz on {node}",
@@ -48,7 +48,7 @@ internal sealed class FileReadTools(
         RemotePath path,
         ToolRun run,
         NodeName? node = null,
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef? guest = null,
+        [Target(Kind.Guest, NoSelector = true)] GuestRef? guest = null,
         bool showHidden = false,
         [Range(1, 1000)] int limit = 50,
         ClusterKey? cluster = null,
@@ -61,7 +61,7 @@ internal sealed class FileReadTools(
         return ToFolderListing(location, listing, [.. entries], limit);
     }
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope)]
     [Description(
         "Details of a file or directory on a node or in a Linux guest: size, owner, permissions, modification time, and "
             + "real path after symlinks."
@@ -81,7 +81,7 @@ internal sealed class FileReadTools(
         RemotePath path,
         ToolRun run,
         NodeName? node = null,
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef? guest = null,
+        [Target(Kind.Guest, NoSelector = true)] GuestRef? guest = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -106,7 +106,7 @@ internal sealed class FileReadTools(
         };
     }
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope)]
     [Description(
         "Reads a text file on a node or in a Linux guest, or part of a long one. Masks secrets, and refuses key files."
     )]
@@ -132,7 +132,7 @@ internal sealed class FileReadTools(
         RemotePath path,
         ToolRun run,
         NodeName? node = null,
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef? guest = null,
+        [Target(Kind.Guest, NoSelector = true)] GuestRef? guest = null,
         [Description("byte offset"), Range(0, 1_000_000_000_000_000)] long from = 0,
         [Description("bytes"), Range(16, MaxReadBytes)] int most = 32 * 1024,
         ClusterKey? cluster = null,
@@ -184,7 +184,7 @@ internal sealed class FileReadTools(
         };
     }
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 120)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 120)]
     [Description(
         "Recursively searches a directory on a node or in a Linux guest for files and folders by name, and in a guest also "
             + "by their text. Does not cross mount points."
@@ -213,7 +213,7 @@ internal sealed class FileReadTools(
         RemotePath path,
         ToolRun run,
         NodeName? node = null,
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef? guest = null,
+        [Target(Kind.Guest, NoSelector = true)] GuestRef? guest = null,
         [Description("file name with * and ? wildcards"), Format(ValueFormat.FilePattern), Length(1, 255)]
             string pattern = "*",
         [Description("plain text that a line contains, in any case"), Length(1, 200)] string? text = null,

@@ -22,7 +22,7 @@ internal sealed class FileTools(
     private const int MaxContentLength = 1024 * 1024;
 
     [
-        Tool(Tier.Green, Outside = true, MinRole = Role.Operator, TimeoutSeconds = 3600),
+        Tool(Tier.Green, MinRole = Role.Operator, TimeoutSeconds = 3600),
         Description("Sends a whole file from a node to the user's browser. Other clients must use read_file.")
     ]
     [Examples(
@@ -56,7 +56,7 @@ internal sealed class FileTools(
         return new(shell.Cluster.Key, shell.Node, file.Path, file.Size);
     }
 
-    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 3600)]
+    [Tool(Tier.Yellow, TimeoutSeconds = 3600)]
     [Description("Copies a file on a node. Never overwrites.")]
     [Examples(
         "copy /etc/hosts to /root/hosts.bak on {node}",
@@ -79,7 +79,7 @@ internal sealed class FileTools(
         return PlanCopyAsync(shell, path, shell, targetPath, cancellationToken);
     }
 
-    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 3600)]
+    [Tool(Tier.Yellow, TimeoutSeconds = 3600)]
     [Description("Copies a file from one node to another. Never overwrites.")]
     [Examples(
         "copy a file from {node} to {node}",
@@ -106,7 +106,7 @@ internal sealed class FileTools(
             cancellationToken
         );
 
-    [Tool(Tier.Yellow, Outside = true, Sends = true, TimeoutSeconds = 3600)]
+    [Tool(Tier.Yellow, Sends = true, TimeoutSeconds = 3600)]
     [Description(
         "Downloads a file, such as an installation ISO, from the internet to a node. "
             + "Never overwrites: if the name exists, a number is added."
@@ -152,7 +152,7 @@ internal sealed class FileTools(
         });
     }
 
-    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 180)]
+    [Tool(Tier.Orange, TimeoutSeconds = 180)]
     [Description("Writes a text file on a node. An existing file is kept beside it as .bak.")]
     [Examples(
         "write this text to a file on {node}",
@@ -201,7 +201,7 @@ internal sealed class FileTools(
         });
     }
 
-    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 3600)]
+    [Tool(Tier.Orange, TimeoutSeconds = 3600)]
     [Description(
         "Uploads a file from the user's browser; only the node's dashboard page can call this. "
             + "Never overwrites: if the name exists, a number is added."
@@ -250,7 +250,7 @@ internal sealed class FileTools(
         });
     }
 
-    [Tool(Tier.Orange, Outside = true)]
+    [Tool(Tier.Orange)]
     [Description("Deletes one file or empty directory on a node.")]
     [Examples(
         "delete /tmp/old.log on {node}",

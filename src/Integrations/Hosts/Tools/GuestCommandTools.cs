@@ -20,7 +20,7 @@ internal sealed class GuestCommandTools(
     /// <summary>Binds an approval to the shell that its plan named.</summary>
     private const string PowerShellBinding = "shell: PowerShell";
 
-    [Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 180)]
+    [Tool(Tier.Yellow, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 180)]
     [Description(
         "Runs one read-only command inside a guest and returns its output: "
             + "disk space, memory, processes, logs, services, network. A VM needs the guest agent; "
@@ -76,7 +76,6 @@ internal sealed class GuestCommandTools(
 
     [Tool(
         Tier.Orange,
-        Outside = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = 660 + GuestCommandRunner.MaxBootSeconds,
         Raise = nameof(RaiseExecuteInGuest)

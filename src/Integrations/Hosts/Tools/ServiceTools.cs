@@ -47,7 +47,7 @@ internal sealed class ServiceTools(NodeShellService shellService, ApiServiceRest
         "tailscale",
     ];
 
-    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 180, Raise = nameof(RaiseRestartService))]
+    [Tool(Tier.Yellow, TimeoutSeconds = 180, Raise = nameof(RaiseRestartService))]
     [Description(
         "Restarts a service on a node; Proxmox's own also without SSH. Succeeds only if it is running afterwards."
     )]
@@ -89,7 +89,7 @@ internal sealed class ServiceTools(NodeShellService shellService, ApiServiceRest
         );
     }
 
-    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 180, Raise = nameof(RaiseManageService))]
+    [Tool(Tier.Orange, TimeoutSeconds = 180, Raise = nameof(RaiseManageService))]
     [Description("Starts, stops, restarts, enables or disables a service on a node.")]
     [Examples(
         "stop the service {name} on {node}",

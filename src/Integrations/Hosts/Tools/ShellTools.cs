@@ -10,7 +10,7 @@ namespace Jarvis.Integrations.Hosts;
 [RequiresIntegration(Integration.Ssh)]
 internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathPolicy)
 {
-    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 180)]
+    [Tool(Tier.Yellow, TimeoutSeconds = 180)]
     [Description(
         "Runs one read-only command on a node and returns its output: "
             + "disk space, memory, processes, logs, services, network, ZFS, SMART, guest configuration."
@@ -68,7 +68,7 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
         });
     }
 
-    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 660, Raise = nameof(RaiseExecuteCommand))]
+    [Tool(Tier.Orange, TimeoutSeconds = 660, Raise = nameof(RaiseExecuteCommand))]
     [Description("Runs any shell command on a node after a user approves it. Prefer a dedicated tool if there is one.")]
     [Examples(
         "run this command on {node}",

@@ -19,13 +19,7 @@ internal sealed class GuestInsideTools(
 {
     private const int TimeoutSeconds = 150;
 
-    [Tool(
-        Tier.Green,
-        Outside = true,
-        MinRole = Role.Operator,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TimeoutSeconds
-    )]
+    [Tool(Tier.Green, MinRole = Role.Operator, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TimeoutSeconds)]
     [Description(
         "A Docker or Podman container in a guest: image, Compose file, mounts, ports, networks, health, and the names of its "
             + "environment variables."
@@ -44,19 +38,13 @@ internal sealed class GuestInsideTools(
     [ShowTable("mounts", "path | source | type | readOnly")]
     [ShowTable("networks", "Network: name | address")]
     public Task<ContainerDetails> GetDockerContainerAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef guest,
+        [Target(Kind.Guest, NoSelector = true)] GuestRef guest,
         [Description("its name or Compose service"), Length(1, 200)] string container,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) => facts.ReadContainerAsync(resolver.GetGuest(guest, cluster), container, cancellationToken);
 
-    [Tool(
-        Tier.Green,
-        Outside = true,
-        MinRole = Role.Operator,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TimeoutSeconds
-    )]
+    [Tool(Tier.Green, MinRole = Role.Operator, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TimeoutSeconds)]
     [Description("The file systems and network shares that are mounted inside a Linux guest, with their options.")]
     [Examples(
         "what is mounted inside {guest}",
@@ -68,18 +56,12 @@ internal sealed class GuestInsideTools(
     [Headline("{vmid} has {mounts#mount}.", "No mounts were found in {vmid}.")]
     [ShowTable("mounts", "path | source | folder | type | readOnly")]
     public Task<GuestMountList> GetGuestMountsAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef guest,
+        [Target(Kind.Guest, NoSelector = true)] GuestRef guest,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) => facts.ReadMountsAsync(resolver.GetGuest(guest, cluster), cancellationToken);
 
-    [Tool(
-        Tier.Green,
-        Outside = true,
-        MinRole = Role.Operator,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TimeoutSeconds
-    )]
+    [Tool(Tier.Green, MinRole = Role.Operator, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TimeoutSeconds)]
     [Description(
         "The network inside a Linux guest: listening ports with their processes, routes, DNS servers and addresses."
     )]
@@ -97,14 +79,13 @@ internal sealed class GuestInsideTools(
     [ShowFacts("addresses | DNS servers: dnsServers")]
     [ShowLog("routes", Title = "Routes")]
     public Task<GuestNetwork> GetGuestNetworkAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef guest,
+        [Target(Kind.Guest, NoSelector = true)] GuestRef guest,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) => facts.ReadNetworkAsync(resolver.GetGuest(guest, cluster), cancellationToken);
 
     [Tool(
         Tier.Green,
-        Outside = true,
         MinRole = Role.Operator,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = TimeoutSeconds,
@@ -120,19 +101,13 @@ internal sealed class GuestInsideTools(
     [Title("Name lookup in guest")]
     [Headline("{name:raw} resolves to {addresses} in {vmid}.", "{name:raw} does not resolve in {vmid}.")]
     public Task<NameLookup> LookUpNameAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef guest,
+        [Target(Kind.Guest, NoSelector = true)] GuestRef guest,
         [Description("a host name"), Length(1, HostNames.MaxLength)] string name,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) => facts.LookUpAsync(resolver.GetGuest(guest, cluster), name, cancellationToken);
 
-    [Tool(
-        Tier.Green,
-        Outside = true,
-        MinRole = Role.Operator,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TimeoutSeconds
-    )]
+    [Tool(Tier.Green, MinRole = Role.Operator, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TimeoutSeconds)]
     [Description(
         "Tests whether a guest's port answers, from inside that guest or from another one. Returns the HTTP status of a HEAD "
             + "request, the duration and the certificate, but no body."
@@ -151,12 +126,12 @@ internal sealed class GuestInsideTools(
         "Certificate: answer.certificate.subject | Issuer: answer.certificate.issuer | Expires: answer.certificate.expiresAt"
     )]
     public async Task<PortProbe> ProbePortAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef guest,
+        [Target(Kind.Guest, NoSelector = true)] GuestRef guest,
         [Range(1, 65_535)] int port,
         PortProtocol protocol = PortProtocol.Tcp,
         [Description(PortUrl.PathDescription), Format(ValueFormat.Strict), Length(1, 200)] string path = "/",
         [Description("the guest that connects; default: the guest itself, over loopback")]
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)]
+        [Target(Kind.Guest, NoSelector = true)]
             GuestRef? from = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

@@ -39,7 +39,6 @@ internal sealed class BackupTools(
 
     [Tool(
         Tier.Yellow,
-        Outside = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = TwelveHours,
         Raise = nameof(RaiseBackupGuest),
@@ -141,7 +140,7 @@ internal sealed class BackupTools(
         return new(plan, (run, cancellationToken) => BackUpAsync(handle, request, run, cancellationToken));
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwelveHours)]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwelveHours)]
     [Description(
         "Restores a backup as a new guest under a free VMID. Never overwrites an existing guest. Starts it only if start is set. "
             + "A copy of an existing guest is renamed and disconnected."
@@ -284,10 +283,7 @@ internal sealed class BackupTools(
         );
     }
 
-    [
-        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 3600),
-        Description("Permanently deletes a backup.")
-    ]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 3600), Description("Permanently deletes a backup.")]
     [Examples(
         "delete the old backup of {guest}",
         "remove that backup from {storage}",

@@ -30,7 +30,7 @@ internal sealed class BackupCoverageTools(
     ConfigEditRunner edits
 )
 {
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope)]
     [Description(
         "Whether guests can be restored: the dates of the last backup, verification and restore test, and gaps such "
             + "as no backup job or an excluded disk. Worst first."
@@ -88,7 +88,7 @@ internal sealed class BackupCoverageTools(
     )]
     [ShowList("items.causes", "{?@guest}{message}")]
     public async Task<BackupCoverageReport> GetBackupCoverageAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        [Target(Kind.Guest)] GuestRef? guest = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -105,7 +105,7 @@ internal sealed class BackupCoverageTools(
         };
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope)]
     [Description("Includes an excluded VM disk or container mount point in future backups.")]
     [Examples(
         "include the data disk of {guest} in backups",

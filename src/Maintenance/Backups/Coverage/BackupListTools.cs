@@ -102,7 +102,7 @@ internal sealed class BackupListTools(
     [ShowTable("newest(name)", "vmid | Backed up: at | storage | bytes | backups | verified", Title = "Newest backups")]
     [ShowText("Ignored by a user: {ignored#guest} without a backup.")]
     public async Task<BackupReport> GetBackupsAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        [Target(Kind.Guest)] GuestRef? guest = null,
         StorageId? storage = null,
         [Range(1, 3650)] int? maxAgeDays = null,
         ClusterKey? cluster = null,
@@ -222,7 +222,7 @@ internal sealed class BackupListTools(
     }
 
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Tool(Tier.Green, Scope = ScopeAccess.AnyScope),
         Description(
             "All backups of one guest, newest first, each with the volume and node for restore_backup, and the "
                 + "verdict on whether the guest can be restored."
@@ -261,7 +261,7 @@ internal sealed class BackupListTools(
         "Notes: [{?!restorable}cannot be restored, ][{?protected}protected]"
     )]
     public async Task<GuestBackupReport> GetGuestBackupsAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        [Target(Kind.Guest)] GuestRef guest,
         [Range(1, FanOutQuery.MaxRows)] int limit = 20,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

@@ -13,7 +13,6 @@ internal sealed class DeleteGuestTools(TargetResolver resolver, DeletionPlanner 
 
     [Tool(
         Tier.Orange,
-        Outside = true,
         UserOnly = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = OneDay,

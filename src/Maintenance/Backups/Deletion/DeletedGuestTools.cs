@@ -46,7 +46,7 @@ internal sealed class DeletedGuestTools(
         CancellationToken cancellationToken = default
     ) => lister.ListAsync(resolver.GetClusters(cluster), cancellationToken);
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TwelveHours)]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TwelveHours)]
     [ClusterWide]
     [Description("Restores a deleted guest from its final backup, stopped, under its old VMID if that is free.")]
     [Examples(
@@ -90,7 +90,7 @@ internal sealed class DeletedGuestTools(
         return new(plan, (run, cancellationToken) => RestoreAsync(restore, run, cancellationToken));
     }
 
-    [Tool(Tier.Orange, Outside = true, UserOnly = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 3600)]
+    [Tool(Tier.Orange, UserOnly = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 3600)]
     [ClusterWide]
     [Description(
         "Permanently deletes the final backup of a deleted guest, and its entry under Recently deleted. "

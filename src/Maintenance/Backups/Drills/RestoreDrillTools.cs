@@ -20,13 +20,7 @@ internal sealed class RestoreDrillTools(
 {
     private const int TwelveHours = 43_200;
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = TwelveHours,
-        Raise = nameof(RaiseTestRestore)
-    )]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwelveHours, Raise = nameof(RaiseTestRestore))]
     [Description(
         "Runs a restore test: restores a guest's backup to an isolated temporary guest, checks that it boots, "
             + "and deletes it. The guest itself is not changed."

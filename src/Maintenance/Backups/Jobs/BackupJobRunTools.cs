@@ -20,13 +20,7 @@ internal sealed class BackupJobRunTools(
     private const int TwelveHours = 43_200;
 
     [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            Scope = ScopeAccess.WholeClusters,
-            TimeoutSeconds = TwelveHours,
-            PlansManyGuests = true
-        ),
+        Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwelveHours, PlansManyGuests = true),
         ClusterWide
     ]
     [Description("Runs a backup job now, on all nodes at once, and prunes old backups by the job's retention.")]

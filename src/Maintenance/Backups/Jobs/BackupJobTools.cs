@@ -35,7 +35,7 @@ internal sealed class BackupJobTools(
     private const string ScheduleDescription =
         "such as 21:00 or sun 01:00; in the nodes' time zone unless it ends in UTC";
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters)]
+    [Tool(Tier.Green, Scope = ScopeAccess.WholeClusters)]
     [Description("Lists the scheduled backup jobs with their schedule, next run, storage, guests and retention.")]
     [Examples(
         "list the backup jobs",

@@ -16,7 +16,7 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
     private const int MaxPolls = 30;
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
-    [Tool(Tier.Green, Outside = true)]
+    [Tool(Tier.Green)]
     [Description(
         "Proxmox Backup Server (PBS) status: datastore usage and forecast, snapshot and verification counts per "
             + "namespace, and verify, prune, sync and garbage collection jobs."
@@ -72,7 +72,7 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         );
     }
 
-    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 300, Raise = nameof(RaiseRunPbsJob)), ClusterWide]
+    [Tool(Tier.Yellow, TimeoutSeconds = 300, Raise = nameof(RaiseRunPbsJob)), ClusterWide]
     [Description(
         "Runs a verify, prune, sync or garbage collection (gc) job on a Proxmox Backup Server. "
             + "Waits up to a minute; a longer job continues and has the status running."

@@ -15,7 +15,7 @@ internal sealed class GuestRestoreTools(
 {
     private static readonly TimeSpan MaxListingAge = TimeSpan.FromSeconds(10);
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 600)]
+    [Tool(Tier.Green, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 600)]
     [Description(
         "Plans the restore of guests that have backups but do not exist, as after a reinstallation. Changes nothing. "
             + "To restore them, run the returned title and steps as one job. Lists the guests left out, with reasons."

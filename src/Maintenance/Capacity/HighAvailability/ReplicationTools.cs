@@ -150,7 +150,7 @@ internal sealed class ReplicationTools(
     }
 
     [
-        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Day),
+        Tool(Tier.Yellow, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Day),
         Description("Runs a guest's existing replication jobs now, and waits for the result.")
     ]
     [Examples(

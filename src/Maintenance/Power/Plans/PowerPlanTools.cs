@@ -104,7 +104,6 @@ internal sealed class PowerPlanTools(
     [
         Tool(
             Tier.Orange,
-            Outside = true,
             MinRole = Role.Admin,
             CanIncludeProtected = true,
             TimeoutSeconds = ClusterPowerTools.TimeoutSeconds

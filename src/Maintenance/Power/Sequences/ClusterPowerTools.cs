@@ -15,13 +15,7 @@ internal sealed class ClusterPowerTools(
 {
     public const int TimeoutSeconds = 4 * 3600;
 
-    [Tool(
-        Tier.Orange,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        CanIncludeProtected = true,
-        TimeoutSeconds = TimeoutSeconds
-    )]
+    [Tool(Tier.Orange, Scope = ScopeAccess.WholeClusters, CanIncludeProtected = true, TimeoutSeconds = TimeoutSeconds)]
     [Description(
         "Shuts down a node's guests in order and powers it off. HA does not move them. Undo with start_cluster."
     )]
@@ -54,7 +48,6 @@ internal sealed class ClusterPowerTools(
     [
         Tool(
             Tier.Orange,
-            Outside = true,
             Scope = ScopeAccess.WholeClusters,
             CanIncludeProtected = true,
             TimeoutSeconds = TimeoutSeconds
@@ -90,7 +83,7 @@ internal sealed class ClusterPowerTools(
         CancellationToken cancellationToken = default
     ) => PlanShutdownAsync(planner.GetCluster(cluster), null, includeProtected ?? [], cancellationToken);
 
-    [Tool(Tier.Orange, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TimeoutSeconds), ClusterWide]
+    [Tool(Tier.Orange, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TimeoutSeconds), ClusterWide]
     [Description("Undoes a shutdown: wakes the nodes, starts the guests that were running, and restores HA and Ceph.")]
     [Examples(
         "start the whole cluster again",

@@ -15,7 +15,7 @@ internal sealed class UpsTools(IUpsStatusSource source, UpsPoller poller, UpsHis
     private const int MaxPowerCuts = 10;
     private const int MaxListedNames = 9;
 
-    [Tool(Tier.Green, Outside = true)]
+    [Tool(Tier.Green)]
     [Description(
         "UPS status from NUT: mains power or battery, charge, runtime, load, watts and recent power cuts. "
             + "The state noContact means unknown."

@@ -27,13 +27,7 @@ internal sealed class GuestUpdateTools(
     private const int MaxGuests = 50;
 
     [
-        Tool(
-            Tier.Orange,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = Day,
-            Outline = nameof(OutlineUpdate)
-        ),
+        Tool(Tier.Orange, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Day, Outline = nameof(OutlineUpdate)),
         ClusterWide
     ]
     [Description(

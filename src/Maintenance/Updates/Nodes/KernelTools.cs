@@ -23,7 +23,6 @@ internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
 
     [Tool(
         Tier.Orange,
-        Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = 10_800,
         Outline = nameof(OutlineRemoveOldKernels)

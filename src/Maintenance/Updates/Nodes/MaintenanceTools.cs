@@ -27,13 +27,7 @@ internal sealed class MaintenanceTools(
     /// <summary>The assumed time for a package upgrade.</summary>
     private static readonly TimeSpan UpgradeDuration = TimeSpan.FromMinutes(5);
 
-    [Tool(
-        Tier.Orange,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        CanIncludeProtected = true,
-        TimeoutSeconds = Day
-    )]
+    [Tool(Tier.Orange, Scope = ScopeAccess.WholeClusters, CanIncludeProtected = true, TimeoutSeconds = Day)]
     [Description(
         "Runs node maintenance: migrates running guests away, upgrades packages, reboots, and "
             + "migrates the guests back. Guests that cannot move shut down with the node and are started "

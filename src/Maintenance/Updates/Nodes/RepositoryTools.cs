@@ -26,13 +26,7 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
     private const int MaxHandles = 10;
     private const int MaxWrites = 50;
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = 900,
-        Outline = nameof(OutlineSwitchRepository)
-    )]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 900, Outline = nameof(OutlineSwitchRepository))]
     [Description(
         "Switches a node without a subscription from the enterprise to the no-subscription repositories, and refreshes its package lists. "
             + "With enable or disable, changes exactly those repositories instead."

@@ -36,7 +36,7 @@ internal sealed class UpgradeReadinessTools(
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(4);
 
     [
-        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 300),
+        Tool(Tier.Yellow, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 300),
         Description(
             "Runs Proxmox's checker for the next major version on a node, such as pve8to9, and explains each failure. Does not upgrade."
         )

@@ -11,7 +11,7 @@ public sealed record JarvisUpdateStatus(string Version, string? Update, string? 
 internal sealed class JarvisUpdateTools(AptPackageReader apt, TimeProvider time)
 {
     [
-        Tool(Tier.Green, Outside = true),
+        Tool(Tier.Green),
         Description("The version of Jarvis itself, and the newer one in apt's local lists, if there is one.")
     ]
     [Examples(

@@ -19,7 +19,7 @@ internal sealed class PackageTools(
 )
 {
     [
-        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 900),
+        Tool(Tier.Yellow, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 900),
         Description("Refreshes a node's package lists (apt update). get_updates then lists the updates.")
     ]
     [Examples(
@@ -43,7 +43,7 @@ internal sealed class PackageTools(
         return new(plan, (run, cancellationToken) => RefreshAsync(liveCluster, view.Name, run, cancellationToken));
     }
 
-    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 10_800)]
+    [Tool(Tier.Orange, TimeoutSeconds = 10_800)]
     [Description(
         "Installs Debian packages on a node, or upgrades them. "
             + "Removes no packages and keeps modified configuration files."

@@ -28,7 +28,7 @@ internal sealed class UpgradeTools(
 
     private const int MaxListedPackages = 20;
 
-    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 300)]
+    [Tool(Tier.Yellow, TimeoutSeconds = 300)]
     [Description(
         "Lists available package updates in a node's running containers, from their own package "
             + "lists. Gives a reason for each container that cannot be checked."
@@ -74,7 +74,7 @@ internal sealed class UpgradeTools(
     }
 
     [
-        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 1800),
+        Tool(Tier.Yellow, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 1800),
         Description(
             "Refreshes the package lists (apt update) of a running container. "
                 + "get_container_updates then lists the updates."
@@ -101,7 +101,6 @@ internal sealed class UpgradeTools(
 
     [Tool(
         Tier.Orange,
-        Outside = true,
         Scope = ScopeAccess.WholeClusters,
         CanIncludeProtected = true,
         TimeoutSeconds = ThreeHours,

@@ -11,7 +11,7 @@ internal sealed class GuestPackageTools(TargetResolver resolver, GuestAptRunner 
 {
     private const int MaxListedPackages = 50;
 
-    [Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 300)]
+    [Tool(Tier.Yellow, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 300)]
     [Description(
         "Lists the available package updates in one running Linux VM or container, from its own package lists. "
             + "Does not refresh those lists."
@@ -41,7 +41,7 @@ internal sealed class GuestPackageTools(TargetResolver resolver, GuestAptRunner 
     }
 
     [
-        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 1800),
+        Tool(Tier.Yellow, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 1800),
         Description(
             "Refreshes the package lists (apt update) of a running Linux VM through its guest agent, "
                 + "and counts its pending updates. Installs nothing."

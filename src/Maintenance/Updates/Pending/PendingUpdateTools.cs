@@ -15,7 +15,7 @@ internal sealed class PendingUpdateTools(
     ImageUpdateSource appUpdates
 )
 {
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters)]
+    [Tool(Tier.Green, Scope = ScopeAccess.WholeClusters)]
     [Description(
         "One list of the pending updates of all nodes, guests and app images, each as of its last check (checkedAt). "
             + "'unread' and 'notRunning' name those whose updates are unknown; get_guest_updates checks a guest."

@@ -20,16 +20,7 @@ internal sealed class UpdateCheckTools(
     [Limit("Guests that are checked for updates at a time")]
     private const int MaxParallelGuests = 4;
 
-    [
-        Tool(
-            Tier.Yellow,
-            Outside = true,
-            Scope = ScopeAccess.WholeClusters,
-            MinRole = Role.Admin,
-            TimeoutSeconds = SixHours
-        ),
-        ClusterWide
-    ]
+    [Tool(Tier.Yellow, Scope = ScopeAccess.WholeClusters, MinRole = Role.Admin, TimeoutSeconds = SixHours), ClusterWide]
     [Description(
         "Refreshes the package lists of all running Linux guests, four at a time, and counts their pending updates. Installs nothing."
     )]

@@ -27,7 +27,6 @@ internal sealed class RollingUpdateTools(
     [
         Tool(
             Tier.Orange,
-            Outside = true,
             Scope = ScopeAccess.WholeClusters,
             CanIncludeProtected = true,
             TimeoutSeconds = Day,
@@ -128,13 +127,7 @@ internal sealed class RollingUpdateTools(
     }
 
     [
-        Tool(
-            Tier.Orange,
-            Outside = true,
-            Scope = ScopeAccess.WholeClusters,
-            CanIncludeProtected = true,
-            TimeoutSeconds = Day
-        ),
+        Tool(Tier.Orange, Scope = ScopeAccess.WholeClusters, CanIncludeProtected = true, TimeoutSeconds = Day),
         ClusterWide
     ]
     [Description("Continues the cluster's paused, stopped, failed or interrupted rolling update.")]
@@ -197,7 +190,7 @@ internal sealed class RollingUpdateTools(
         return new(plan, (run, _) => PauseAsync(liveCluster, update, run));
     }
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters)]
+    [Tool(Tier.Green, Scope = ScopeAccess.WholeClusters)]
     [Description("Lists the latest rolling updates with the progress of each node.")]
     [Examples(
         "how far is the rolling update",

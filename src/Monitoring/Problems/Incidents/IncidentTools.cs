@@ -18,7 +18,7 @@ internal sealed class IncidentTools(
 )
 {
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Tool(Tier.Green, Scope = ScopeAccess.AnyScope),
         Description(
             "Active alerts (what is wrong now), most severe first, with the values that triggered them "
                 + "and who acknowledged them."
@@ -94,7 +94,7 @@ internal sealed class IncidentTools(
     }
 
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Tool(Tier.Green, Scope = ScopeAccess.AnyScope),
         Description(
             "Incidents, newest first, with evidence, attempts and outcome. "
                 + "Also lists the fixes awaiting approval: state proposed."

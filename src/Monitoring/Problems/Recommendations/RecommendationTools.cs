@@ -26,7 +26,7 @@ internal sealed class RecommendationTools(HealthScanWorker scans, HealthScanRepo
     private const int MaxSummaries = 3;
 
     [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters),
+        Tool(Tier.Green, Scope = ScopeAccess.WholeClusters),
         Description(
             "The open recommendations of the last health check, most important first: risks that are not yet "
                 + "failures, each with its fix."

@@ -28,7 +28,7 @@ internal sealed class ServiceCheckEditTools(
     public const string AddTool = "add_service_check";
     public const string DeleteTool = "delete_service_check";
 
-    [Tool(Tier.Red, Outside = true, MinRole = Role.Admin, Outline = nameof(OutlineAdd))]
+    [Tool(Tier.Red, MinRole = Role.Admin, Outline = nameof(OutlineAdd))]
     [Description(
         "Monitors a service of a guest every minute. Specify one of port, unit and container. As a step of a job, its URL "
             + "becomes the address in the job's report."

@@ -43,7 +43,7 @@ internal sealed class ServiceCheckTools(ServiceCheckReader reader, TargetResolve
     [Headline("{items#service check}[ of {@guest}][: {items.status:tally}].", "No service checks[ for {@guest}].")]
     [ShowTable("items", "Check: name | vmid | status | Notes: message | checkedAt | certificateExpiresAt")]
     public async Task<Rows<ServiceCheckRow>> GetServiceChecksAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        [Target(Kind.Guest)] GuestRef? guest = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )

@@ -27,7 +27,7 @@ internal sealed class FileSystemTools(
 {
     private const int DefaultGib = 10;
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope, MinRole = Role.Operator)]
+    [Tool(Tier.Green, Scope = ScopeAccess.AnyScope, MinRole = Role.Operator)]
     [Description("The largest folders of a file system inside a running Linux VM or container.")]
     [Examples(
         "which folders are the largest in {guest}",
@@ -46,7 +46,7 @@ internal sealed class FileSystemTools(
     [ShowWarning("warning")]
     [ShowTable("items", "Folder: path | sizeBytes")]
     public async Task<LargestFolders> GetLargestFoldersAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        [Target(Kind.Guest)] GuestRef guest,
         [Length(1, MountUsage.MaxPathLength), Format(ValueFormat.Path)] string mountPoint = "/",
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -66,7 +66,7 @@ internal sealed class FileSystemTools(
         return new(folders, isComplete ? null : "The measurement ran out of time, so larger folders may be missing.");
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 1800)]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 1800)]
     [Description(
         "Gives a guest's file system more space. "
             + "In a running Linux VM, grows the disk, the partition, LVM and the file system, "

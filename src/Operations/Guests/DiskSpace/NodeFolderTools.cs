@@ -14,7 +14,7 @@ internal sealed class NodeFolderTools(TargetResolver resolver, SshHostResolver h
     [Limit("Time to measure the folders of a node")]
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
-    [Tool(Tier.Green, Outside = true, MinRole = Role.Operator, TimeoutSeconds = 150)]
+    [Tool(Tier.Green, MinRole = Role.Operator, TimeoutSeconds = 150)]
     [Description("The largest folders of a node's root file system: what fills its root disk.")]
     [Examples(
         "which folders are the largest on {node}",
@@ -35,7 +35,7 @@ internal sealed class NodeFolderTools(TargetResolver resolver, SshHostResolver h
     [ShowWarning("warning")]
     [ShowTable("items", "Folder: path | sizeBytes")]
     public async Task<LargestFolders> GetNodeFoldersAsync(
-        [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
+        [Target(Kind.Node)] NodeName node,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )

@@ -25,7 +25,7 @@ internal sealed class ReclaimTools(
     /// <summary>ZFS frees space with its next transaction group.</summary>
     private static readonly TimeSpan SettleInterval = TimeSpan.FromSeconds(6);
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours)]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours)]
     [Description(
         "Returns the space of deleted files to an LVM-thin, ZFS or Ceph storage, by running fstrim for its guests one at a time. Reports the space freed."
     )]

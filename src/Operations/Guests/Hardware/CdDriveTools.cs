@@ -10,7 +10,7 @@ internal sealed class CdDriveTools(DeviceChangeRunner runner)
 {
     private const int TenMinutes = 600;
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TenMinutes)]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TenMinutes)]
     [Description("Inserts an ISO image into a VM's CD drive, or changes it. Adds a drive if the VM has none.")]
     [Examples(
         "insert an ISO into {guest}",
@@ -38,7 +38,7 @@ internal sealed class CdDriveTools(DeviceChangeRunner runner)
         return new(change.Plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
     [Description("Ejects the ISO image from a VM's CD drive. The drive and the image file stay.")]
     [Examples(
         "eject the ISO from {guest}",

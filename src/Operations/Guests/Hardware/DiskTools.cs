@@ -10,13 +10,7 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
 {
     private const int TenMinutes = 600;
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TenMinutes,
-        Outline = nameof(OutlineUpdateDisk)
-    )]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes, Outline = nameof(OutlineUpdateDisk))]
     [Description("Changes the options of a VM's disk or a container's mount point. Omitted options stay as they are.")]
     [Examples(
         "enable discard on scsi0 of {guest}",
@@ -49,7 +43,7 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
         return new(plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
     [Description("Detaches a disk or mount point from a guest. Its data stays on the storage as an unused disk.")]
     [Examples(
         "detach the disk scsi1 from {guest}",
@@ -74,7 +68,7 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
         return new(change.Plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
     [Description("Attaches an unused disk of a guest again, with its data.")]
     [Examples(
         "reattach the unused disk of {guest}",

@@ -16,7 +16,7 @@ internal sealed class FirmwareTools(DeviceChangeRunner runner)
 {
     private const int TenMinutes = 600;
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
     [Description(
         "Switches a VM between BIOS and UEFI, and adds or detaches its TPM. UEFI adds a missing EFI disk. "
             + "A detached TPM state stays as an unused disk."

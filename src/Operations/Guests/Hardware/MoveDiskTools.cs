@@ -17,13 +17,7 @@ internal sealed class MoveDiskTools(
 {
     private const int SixHours = 21_600;
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = SixHours,
-        Outline = nameof(OutlineMoveDisk)
-    )]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours, Outline = nameof(OutlineMoveDisk))]
     [Description(
         "Moves a guest's disk to another storage of its node. A VM keeps running; a container must be stopped. "
             + "The source stays as an unused disk unless delete_source is set."

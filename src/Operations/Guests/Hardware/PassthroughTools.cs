@@ -10,13 +10,7 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
 {
     private const int TenMinutes = 600;
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = TenMinutes,
-        Outline = nameof(OutlineAddDevice)
-    )]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TenMinutes, Outline = nameof(OutlineAddDevice))]
     [Description(
         "Gives a container a folder of its node (bind_mount) or a device such as a GPU (device_node, e.g. "
             + "/dev/dri/renderD128), which all its users can then use. Passes a USB or PCI device through to a VM by its "
@@ -59,7 +53,6 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
 
     [Tool(
         Tier.Red,
-        Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
         Outline = nameof(OutlineRemoveDevice)
@@ -97,7 +90,6 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
 
     [Tool(
         Tier.Red,
-        Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
         Outline = nameof(OutlineSetContainerFeatures)

@@ -17,7 +17,7 @@ internal sealed class PendingChangeTools(DeviceChangeRunner runner)
 {
     private const int TenMinutes = 600;
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
     [Description("Discards configuration changes that wait for a guest's next start.")]
     [Examples(
         "revert the pending changes of {guest}",

@@ -16,7 +16,6 @@ internal sealed class UnusedDiskTools(DeviceChangeRunner runner, DependencyMapRe
 
     [Tool(
         Tier.Orange,
-        Outside = true,
         UserOnly = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,

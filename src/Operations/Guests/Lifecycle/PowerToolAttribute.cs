@@ -11,7 +11,6 @@ internal sealed class PowerToolAttribute : ToolAttribute
     public PowerToolAttribute(Tier tier)
         : base(tier)
     {
-        Outside = true;
         Scope = ScopeAccess.AnyScope;
         TimeoutSeconds = Hour;
     }

@@ -15,7 +15,7 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
     private const int MaxTasks = 500;
     private const int MaxLogLines = 500;
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope)]
     [Description(
         "Removes a stale lock from a guest, only if no running task could hold it. "
             + "Needs SSH to the node; without it, returns the command to run there."

@@ -22,13 +22,7 @@ internal sealed class MigrateAndCloneTools(
 {
     private const int SixHours = 21_600;
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = SixHours,
-        Outline = nameof(OutlineMigrateGuest)
-    )]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = SixHours, Outline = nameof(OutlineMigrateGuest))]
     [Description(
         "Migrates a guest to another node. A running VM moves live; "
             + "a running container is stopped and restarted on the target."
@@ -111,13 +105,7 @@ internal sealed class MigrateAndCloneTools(
         return new(plan, (run, cancellationToken) => MigrateAsync(migration, run, cancellationToken));
     }
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = SixHours,
-        Outline = nameof(OutlineCloneGuest)
-    )]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours, Outline = nameof(OutlineCloneGuest))]
     [Description(
         "Clones a guest under a new VMID and name. Does not start the copy. "
             + "A template gets a linked clone unless full is set."

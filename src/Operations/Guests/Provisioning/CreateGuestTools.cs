@@ -19,7 +19,7 @@ internal sealed class CreateGuestTools(
 {
     private const int Hour = 3600;
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Hour)]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Hour)]
     [Description("Creates an unprivileged container from a template on a storage. Starts it only if start is set.")]
     [Examples(
         "create a container",
@@ -89,7 +89,7 @@ internal sealed class CreateGuestTools(
         return new(prepared.Plan, (run, cancellationToken) => CreateAsync(prepared, run, cancellationToken));
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Hour)]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Hour)]
     [Description(
         "Creates a virtual machine, either with an empty disk and an installation ISO, or from a cloud image. "
             + "With an ISO, set os_type: Windows 11 needs it for UEFI and a TPM. "

@@ -15,13 +15,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
     private const int TenMinutes = 600;
     private const string UpdateUndo = "restore the previous values";
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TenMinutes,
-        Outline = nameof(OutlineUpdateGuest)
-    )]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes, Outline = nameof(OutlineUpdateGuest))]
     [Description(
         "Changes a guest's settings; omitted ones stay as they are. "
             + "Changes that a running guest cannot apply are listed as pending until its next start."
@@ -186,7 +180,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
         return new(plan, (run, cancellationToken) => UpdateAsync(handle, request, settings, run, cancellationToken));
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
     [Description("Grows a guest's disk, but not the file system in a VM. Disks cannot be shrunk.")]
     [Examples(
         "grow the disk of {guest} by {number} GB",

@@ -13,13 +13,7 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFi
 {
     private const int TenMinutes = 600;
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TenMinutes,
-        Outline = nameof(OutlineAddDisk)
-    )]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes, Outline = nameof(OutlineAddDisk))]
     [Description("Adds an empty disk to a virtual machine, or a mount point to a container.")]
     [Examples(
         "add a new {number} GB disk to {guest}",
@@ -56,7 +50,6 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFi
 
     [Tool(
         Tier.Red,
-        Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
         Outline = nameof(OutlineSetNetworkInterface)
@@ -124,7 +117,6 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFi
 
     [Tool(
         Tier.Red,
-        Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
         Outline = nameof(OutlineRemoveNetworkInterface)

@@ -14,7 +14,7 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
     private static readonly string[] ContentTypes = ["iso", "vztmpl"];
 
     [
-        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 600),
+        Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 600),
         Description(
             "Deletes an ISO image or container template from a storage. "
                 + "A downloaded file can be downloaded again; a custom one cannot be recovered."

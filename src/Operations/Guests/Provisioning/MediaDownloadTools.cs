@@ -18,7 +18,7 @@ internal sealed class MediaDownloadTools(
     private const int SixHours = 21_600;
     private const string Undo = "delete the file from the storage";
 
-    [Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours)]
+    [Tool(Tier.Yellow, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours)]
     [Description("Downloads a container template from Proxmox's template index to a storage.")]
     [Examples(
         "download the Debian container template",
@@ -86,7 +86,7 @@ internal sealed class MediaDownloadTools(
         );
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, Sends = true, TimeoutSeconds = SixHours)]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, Sends = true, TimeoutSeconds = SixHours)]
     [Description("Makes a node download an ISO image or a cloud image from a URL to a storage. Never overwrites.")]
     [Examples(
         "download the Debian ISO to {storage}",

@@ -22,7 +22,7 @@ internal sealed class VmTemplateTools(
 {
     private const int SixHours = 21_600;
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours)]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours)]
     [Description(
         "Creates a virtual machine from a VM template, and sets its login and address with cloud-init. "
             + "Omitted settings stay as in the template."

@@ -19,7 +19,7 @@ internal sealed class RestorePointTools(
 
     private const int Hour = 3600;
 
-    [Tool(Tier.Yellow, Outside = true, MinRole = Role.Admin, TimeoutSeconds = Hour)]
+    [Tool(Tier.Yellow, MinRole = Role.Admin, TimeoutSeconds = Hour)]
     [Description("Deletes a guest's expired restore points. Jarvis runs this by itself every hour.")]
     [Examples(
         "delete the expired restore points of {guest}",

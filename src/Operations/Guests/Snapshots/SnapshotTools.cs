@@ -23,13 +23,7 @@ internal sealed class SnapshotTools(
     private const int Hour = 3600;
 
     [
-        Tool(
-            Tier.Yellow,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = Hour,
-            Outline = nameof(OutlineCreate)
-        ),
+        Tool(Tier.Yellow, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Outline = nameof(OutlineCreate)),
         Description("Creates a snapshot of a guest for a later rollback.")
     ]
     [Examples(
@@ -87,13 +81,7 @@ internal sealed class SnapshotTools(
     }
 
     [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = Hour,
-            Outline = nameof(OutlineRollback)
-        ),
+        Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Outline = nameof(OutlineRollback)),
         Description("Rolls a guest back to a snapshot. All changes since then are lost.")
     ]
     [Examples(
@@ -157,13 +145,7 @@ internal sealed class SnapshotTools(
     }
 
     [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = Hour,
-            Outline = nameof(OutlineDelete)
-        ),
+        Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Outline = nameof(OutlineDelete)),
         Description("Deletes a snapshot of a guest. The guest itself is unchanged.")
     ]
     [Examples(

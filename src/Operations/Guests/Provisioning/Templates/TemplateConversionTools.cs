@@ -13,7 +13,7 @@ internal sealed class TemplateConversionTools(
     IGuestScheduleSource schedules
 )
 {
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 1_800)]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 1_800)]
     [Description(
         "Converts a stopped VM or container without snapshots to a template, which can be cloned but never started. "
             + "Cannot be undone."

@@ -17,7 +17,7 @@ internal sealed class IsoUploadTools(TargetResolver resolver, IsoUploader upload
     private const long MaxSize = 64L << 30;
     private const string Privilege = "Datastore.AllocateTemplate";
 
-    [Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwelveHours)]
+    [Tool(Tier.Yellow, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwelveHours)]
     [Description(
         "Uploads an ISO image of up to 64 GiB from the user's browser to a storage. Never overwrites. "
             + "Users do this with Upload ISO on the storage's page."

@@ -72,7 +72,7 @@ public sealed class NewToolChatTests
 
         [Tool(Tier.Green, Outside = false), Description("The speed of a node's fans.")]
         [Examples("how fast are the fans of {node}", "do the fans of {node} spin")]
-        public Rows<Fan> GetFanSpeeds([Target(Kind.Node, Effect = Effect.Reads)] NodeName node) =>
+        public Rows<Fan> GetFanSpeeds([Target(Kind.Node)] NodeName node) =>
             new([_fan with { Node = $"{node}" }], 0, []);
 
         [Tool(Tier.Yellow, Outside = false), Description("Calibrates a node's fans.")]

@@ -57,7 +57,7 @@ internal sealed class CaseTools
     public string CaseLost() =>
         throw new OutcomeUnknownException($"{RecordEffect("lost")}, and the answer was: 500, token={Secret}");
 
-    [Tool(Tier.Green, Outside = true), Description("Reads untrusted text.")]
+    [Tool(Tier.Green), Description("Reads untrusted text.")]
     public string CaseRead() => Text;
 
     [Tool(Tier.Green, Outside = false), Description("Returns a long text.")]
@@ -74,8 +74,8 @@ internal sealed class CaseTools
     [Tool(Tier.Red, Outside = false), ClusterWide, Description("Needs approval and runs until it is released.")]
     public Task<string> CaseRedHoldAsync(CancellationToken cancellationToken) => CaseHoldAsync(cancellationToken);
 
-    [Tool(Tier.Yellow, Outside = false, Plan = nameof(ThrowingPlan)), ClusterWide, Description("Cannot be planned.")]
-    public string CaseTrouble() => RecordEffect("trouble");
+    [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Cannot be planned.")]
+    public Planned<string> CaseTrouble() => new(ThrowingPlan(), (_, _) => Task.FromResult(RecordEffect("trouble")));
 
     private static Plan ThrowingPlan() => throw new InvalidOperationException($"a bug, token={Secret}");
 
