@@ -31,6 +31,20 @@ public sealed class RunCheckpointTests : IDisposable
     }
 
     [Fact]
+    public async Task C04_the_tool_of_a_resumed_run_is_called_once_with_the_restart_origin()
+    {
+        var id = await StartAsync();
+        Assert.Equal([CallOrigin.Caller], _tools.Origins.Distinct());
+        _tools.Origins.Clear();
+
+        _rig.Reopen();
+        await _rig.Kernel.ReconcileAsync(Rig.Cancellation);
+
+        Assert.IsType<ToolOutcome.Completed>(await _rig.Kernel.Invoker.EndOfAsync(id, Rig.Cancellation));
+        Assert.Equal([CallOrigin.Restart], _tools.Origins);
+    }
+
+    [Fact]
     public async Task C04_the_run_counts_as_interrupted_after_a_long_downtime()
     {
         var id = await StartAsync();
@@ -70,15 +84,29 @@ public sealed class RunCheckpointTests : IDisposable
     {
         public ConcurrentQueue<string> Runs { get; } = new();
 
+        public ConcurrentQueue<CallOrigin> Origins { get; } = new();
+
         public TaskCompletionSource<string> Rebooting { get; } =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
 
         [Tool(Tier.Orange, Outside = false, CanIncludeProtected = true), Description("Reboots the server's node.")]
-        public async Task<string> RebootOwnAsync(
+        public Planned<string> RebootOwn(
             [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
+            CallOrigin origin,
+            IReadOnlyList<string>? includeProtected = null
+        )
+        {
+            Origins.Enqueue(origin);
+            return new(new() { Summary = $"Reboot {node}." }, (run, cancellationToken) =>
+                RebootAsync(node, includeProtected, run, cancellationToken)
+            );
+        }
+
+        private async Task<string> RebootAsync(
+            NodeName node,
+            IReadOnlyList<string>? includeProtected,
             ToolRun run,
-            IReadOnlyList<string>? includeProtected = null,
-            CancellationToken cancellationToken = default
+            CancellationToken cancellationToken
         )
         {
             run.Expect("Completed", "step", ["Update", "Reboot"]);
