@@ -2,7 +2,7 @@ import type { GuestView } from '../../contract/hubs.gen.ts'
 import type { AppItem } from '../../contract/rest.gen.ts'
 import { formatGuest } from '../../features/actions/resourceActions.ts'
 import { appPath, formatAppGuest, getAppStatus } from '../../features/apps/appDisplay.ts'
-import { canOpen, hasRole, type Role, useSessionStore } from '../../features/auth/store.ts'
+import { type AccountRole, canOpen, hasRole, useSessionStore } from '../../features/auth/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { supportsHa } from '../../features/clusters/supportsHa.ts'
 import { fuzzySearch, tokenizeQuery } from '../../lib/fuzzy.ts'
@@ -80,7 +80,7 @@ const createAppEntry = (app: AppItem, clusters: readonly Cluster[]): PaletteEntr
 
 function getPageEntries(
   clusters: readonly Cluster[],
-  role: Role | null,
+  role: AccountRole | null,
   discoversApps: boolean,
 ): PaletteEntry[] {
   const user = { role, scope: useSessionStore.getState().scope }
@@ -131,7 +131,7 @@ function getOpenGuestCommands(clusters: readonly Cluster[]): PaletteEntry[] {
 /** The entries that do not depend on the query. `apps` is null while app discovery is off. */
 export function buildPaletteEntries(
   clusters: readonly Cluster[],
-  role: Role | null,
+  role: AccountRole | null,
   apps: readonly AppItem[] | null = null,
 ): readonly PaletteEntry[] {
   const isOperator = hasRole(role, 'operator')
@@ -181,7 +181,7 @@ const createAddressEntry = (address: string): PaletteEntry =>
 /** Creates a search over a fixed state, so that the results do not move while the palette is open. */
 export function createPaletteSearch(
   clusters: readonly Cluster[],
-  role: Role | null,
+  role: AccountRole | null,
   apps: readonly AppItem[] | null = null,
 ) {
   let entries: readonly PaletteEntry[] | undefined

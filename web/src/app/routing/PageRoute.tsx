@@ -6,7 +6,7 @@ import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { ErrorBoundary } from '../../components/status/ErrorBoundary.tsx'
 import { NotFound } from '../../components/status/NotFound.tsx'
 import { Loading } from '../../components/status/Notice.tsx'
-import { type Role, useHasRole } from '../../features/auth/store.ts'
+import { type AccountRole, useHasRole } from '../../features/auth/store.ts'
 import { useClusterListStore, useUnknownClusterKey } from '../../features/clusters/clusterListStore.ts'
 import { useClusterKey } from '../../features/clusters/store.ts'
 import { navigate, usePathname } from '../../lib/routing/navigation.ts'
@@ -107,7 +107,7 @@ function NoClusters() {
   )
 }
 
-const AccessDenied = ({ requiredRole }: { readonly requiredRole: Role }) => (
+const AccessDenied = ({ requiredRole }: { readonly requiredRole: AccountRole }) => (
   <Page title="Access denied">
     <EmptyState
       title={`This page requires the ${requiredRole} role`}

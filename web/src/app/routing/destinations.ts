@@ -1,4 +1,4 @@
-import type { Role } from '../../features/auth/store.ts'
+import type { AccountRole } from '../../features/auth/store.ts'
 import { type ScopedPage, scopedPath } from '../../lib/routing/paths.ts'
 import type { Searchable } from '../../lib/searchable.ts'
 
@@ -10,7 +10,7 @@ export interface Destination extends Searchable {
   readonly keywords: string
   /** The key that opens the page after `g`. */
   readonly key?: string
-  readonly role?: Role
+  readonly role?: AccountRole
   /** Which users with a scope the search suggests the page to. Default: all. */
   readonly scope?: 'none' | 'wholeClusters'
   /** The integration without which the search does not suggest the page. */

@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react'
-import type { Role } from '../../features/auth/store.ts'
+import type { AccountRole } from '../../features/auth/store.ts'
 import OverviewPage from '../../features/overview/OverviewPage.tsx'
 import { lazyWithPreload } from '../../lib/lazyWithPreload.ts'
 import type { PageProps } from '../../lib/routing/pageProps.ts'
@@ -12,7 +12,7 @@ export interface PageDefinition {
   /** Default: `shell`. A `bare` page fills the window, and a `public` page also needs no session. */
   readonly layout?: 'shell' | 'bare' | 'public'
   /** The minimum role. Default: any signed-in user. */
-  readonly role?: Role
+  readonly role?: AccountRole
   /** The page shows cluster data, so it is replaced by a hint while no cluster is connected. */
   readonly needsCluster?: boolean
 }

@@ -1,5 +1,5 @@
 import { flushSync } from 'react-dom'
-import type { Role } from '../../features/auth/store.ts'
+import type { AccountRole } from '../../features/auth/store.ts'
 import { getCurrentClusterKey, useClusterStore } from '../../features/clusters/store.ts'
 import { focusWhenPresent } from '../../lib/browser/focusWhenPresent.ts'
 import { navigate, usePathname } from '../../lib/routing/navigation.ts'
@@ -22,7 +22,7 @@ export interface Shortcut {
   readonly title: string
   /** Shortcuts in the group "Tables" apply only while the focus is in a table row. */
   readonly group: (typeof SHORTCUT_GROUPS)[number]
-  readonly role?: Role | undefined
+  readonly role?: AccountRole | undefined
   /** Missing if the focused element handles the key itself. */
   readonly run?: () => void
 }

@@ -1,7 +1,7 @@
 import type {
   AccessScope,
+  AccountRole,
   NewWallToken,
-  Role,
   SessionView,
   SignInPolicy,
   UserView,
@@ -33,7 +33,7 @@ export const getUsers = (): Promise<readonly UserView[]> => api.get('/api/users'
 
 export const createUser = (
   name: string,
-  role: Role,
+  role: AccountRole,
   password: string,
   scope: AccessScope | null,
 ): Promise<UserView> =>
@@ -41,7 +41,7 @@ export const createUser = (
 
 export const updateUser = (
   name: string,
-  change: { role?: Role; password?: string; keepAccess?: boolean; scope?: AccessScope | null },
+  change: { role?: AccountRole; password?: string; keepAccess?: boolean; scope?: AccessScope | null },
 ): Promise<UserView> =>
   confirmingApi('change this account').patch('/api/users/{name}', { path: { name }, body: change })
 

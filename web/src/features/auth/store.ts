@@ -1,13 +1,13 @@
-import type { AccessScope, Role } from '../../contract/rest.gen.ts'
+import type { AccessScope, AccountRole } from '../../contract/rest.gen.ts'
 import { createStore } from '../../lib/createStore.ts'
 
-export type { Role }
+export type { AccountRole }
 
 export interface Session {
   /** `enrolling`: the session can do nothing but add the second factor that its role requires. */
   readonly status: 'starting' | 'signedOut' | 'enrolling' | 'signedIn' | 'unreachable'
   readonly user: string | null
-  readonly role: Role | null
+  readonly role: AccountRole | null
   /** Null for unrestricted access. */
   readonly scope: AccessScope | null
   /** The database is unavailable, and the administrator signed in with the password file. */
@@ -37,13 +37,13 @@ export const useSessionStore = createStore<Session>('session', () => ({
   error: null,
 }))
 
-const ROLE_RANKS: Readonly<Record<Role, number>> = { device: 0, viewer: 1, operator: 2, admin: 3 }
+const ROLE_RANKS: Readonly<Record<AccountRole, number>> = { device: 0, viewer: 1, operator: 2, admin: 3 }
 
 /** Only decides what the UI shows. The server enforces roles itself. */
-export const hasRole = (role: Role | null, required: Role | undefined): boolean =>
+export const hasRole = (role: AccountRole | null, required: AccountRole | undefined): boolean =>
   required === undefined || (role !== null && ROLE_RANKS[role] >= ROLE_RANKS[required])
 
-export const useHasRole = (required: Role | undefined): boolean =>
+export const useHasRole = (required: AccountRole | undefined): boolean =>
   useSessionStore((session) => hasRole(session.role, required))
 
 export const isScopedUser = (): boolean => useSessionStore.getState().scope !== null
@@ -57,13 +57,13 @@ const hasWholeClusters = (scope: AccessScope | null): boolean =>
 export const useHasWholeClusters = (): boolean => useSessionStore(({ scope }) => hasWholeClusters(scope))
 
 interface PageAccess {
-  readonly role?: Role | undefined
+  readonly role?: AccountRole | undefined
   readonly scope?: 'none' | 'wholeClusters' | undefined
 }
 
 /** Whether a user's role and scope allow a page or tab. */
 export function canOpen(
-  { role, scope }: { readonly role: Role | null; readonly scope: AccessScope | null },
+  { role, scope }: { readonly role: AccountRole | null; readonly scope: AccessScope | null },
   page: PageAccess,
 ): boolean {
   const isInScope = !scope || !page.scope || (page.scope === 'wholeClusters' && hasWholeClusters(scope))

@@ -1,7 +1,7 @@
 import { type ComponentType, lazy } from 'react'
 import type { PageProps } from '../../lib/routing/pageProps.ts'
 import type { Searchable } from '../../lib/searchable.ts'
-import type { Role } from '../auth/store.ts'
+import type { AccountRole } from '../auth/store.ts'
 import CoverageTab from './CoverageTab.tsx'
 
 export interface BackupTab extends Searchable {
@@ -10,7 +10,7 @@ export interface BackupTab extends Searchable {
   /** Gets an empty `cluster` when all clusters are shown. May be lazy. */
   readonly component: ComponentType<PageProps>
   /** The minimum role. Default: any signed-in user. */
-  readonly role?: Role
+  readonly role?: AccountRole
   /** Which users with a scope can open the tab. Default: all. */
   readonly scope?: 'none' | 'wholeClusters'
 }

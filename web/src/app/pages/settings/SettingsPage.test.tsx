@@ -2,12 +2,12 @@ import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { mockFetch } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
-import { type Role, useSessionStore } from '../../../features/auth/store.ts'
+import { type AccountRole, useSessionStore } from '../../../features/auth/store.ts'
 import SettingsPage from './SettingsPage.tsx'
 import { getRelatedLinks, getSectionPath, groupSections } from './sectionGroups.ts'
 import { sections } from './sections.ts'
 
-const getPaths = (role: Role, isScoped = false) => [
+const getPaths = (role: AccountRole, isScoped = false) => [
   ...groupSections(role, isScoped).flat().map(getSectionPath),
   ...getRelatedLinks(role, isScoped).map(({ path }) => path),
 ]

@@ -1,11 +1,11 @@
-import type { Role } from '../../../contract/rest.gen.ts'
+import type { AccountRole } from '../../../contract/rest.gen.ts'
 import { hasRole } from '../../../features/auth/store.ts'
 import { type SettingsSection, sections } from './sections.ts'
 
 export interface SettingsLink {
   readonly title: string
   readonly path: string
-  readonly role?: Role | undefined
+  readonly role?: AccountRole | undefined
   /** The server renders this page, so the link bypasses the router. */
   readonly external?: boolean
 }
@@ -45,11 +45,18 @@ export const UNSCOPED_PATHS = new Set([
 
 export const getSectionPath = ({ id }: SettingsSection): string => `/settings/${id}`
 
-const canOpen = (path: string, required: Role | undefined, role: Role | null, isScoped: boolean) =>
-  hasRole(role, required) && !(isScoped && UNSCOPED_PATHS.has(path))
+const canOpen = (
+  path: string,
+  required: AccountRole | undefined,
+  role: AccountRole | null,
+  isScoped: boolean,
+) => hasRole(role, required) && !(isScoped && UNSCOPED_PATHS.has(path))
 
 /** The settings pages, each with the sections that a user may open. Empty pages are omitted. */
-export const groupSections = (role: Role | null, isScoped = false): readonly (readonly SettingsSection[])[] =>
+export const groupSections = (
+  role: AccountRole | null,
+  isScoped = false,
+): readonly (readonly SettingsSection[])[] =>
   PAGES.map((ids) =>
     ids
       .flatMap((id) => sections.filter((section) => section.id === id))
@@ -57,5 +64,5 @@ export const groupSections = (role: Role | null, isScoped = false): readonly (re
   ).filter((page) => page.length > 0)
 
 /** The related pages outside Settings that a user may open. */
-export const getRelatedLinks = (role: Role | null, isScoped = false): readonly SettingsLink[] =>
+export const getRelatedLinks = (role: AccountRole | null, isScoped = false): readonly SettingsLink[] =>
   LINKS.filter((link) => canOpen(link.path, link.role, role, isScoped))

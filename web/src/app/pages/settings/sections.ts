@@ -1,5 +1,5 @@
 import { type ComponentType, type LazyExoticComponent, lazy } from 'react'
-import type { Role } from '../../../contract/rest.gen.ts'
+import type { AccountRole } from '../../../contract/rest.gen.ts'
 import type { Searchable } from '../../../lib/searchable.ts'
 
 export interface SettingsSection extends Searchable {
@@ -8,7 +8,7 @@ export interface SettingsSection extends Searchable {
   /** The names of the section's main settings, by which the search finds it. */
   readonly settings: readonly string[]
   /** The minimum role. The section is hidden from lower roles. */
-  readonly role?: Role
+  readonly role?: AccountRole
   readonly view: LazyExoticComponent<ComponentType>
 }
 

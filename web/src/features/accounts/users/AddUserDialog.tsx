@@ -6,7 +6,7 @@ import { NewPasswordField } from '../../../components/forms/NewPasswordField.tsx
 import { OptionList } from '../../../components/forms/OptionList.tsx'
 import { ScopeFields } from '../../../components/forms/ScopeFields.tsx'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
-import type { AccessScope, Role } from '../../../contract/rest.gen.ts'
+import type { AccessScope, AccountRole } from '../../../contract/rest.gen.ts'
 import { messageForCode } from '../../../lib/api/messageForCode.ts'
 import { createUser } from '../../auth/api.ts'
 import { useDraft } from '../../auth/useDraft.ts'
@@ -14,7 +14,7 @@ import { roleOptions } from './roles.ts'
 
 export function AddUserDialog({ onClose, onDone }: { onClose: () => void; onDone: () => void }) {
   const [name, setName] = useDraft('account name', '')
-  const [role, setRole] = useDraft<Role>('account role', 'viewer')
+  const [role, setRole] = useDraft<AccountRole>('account role', 'viewer')
   const [password, setPassword] = useState('')
   const [scope, setScope] = useDraft<AccessScope | null>('account scope', null)
   const isAdmin = role === 'admin'

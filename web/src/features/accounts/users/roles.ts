@@ -1,7 +1,7 @@
-import type { Role } from '../../../contract/rest.gen.ts'
+import type { AccountRole } from '../../../contract/rest.gen.ts'
 
 export const roleOptions: readonly {
-  readonly value: Role
+  readonly value: AccountRole
   readonly label: string
   readonly detail: string
 }[] = [

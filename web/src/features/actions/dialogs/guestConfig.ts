@@ -1,4 +1,4 @@
-import type { GuestConfig } from '../../../contract/rest.gen.ts'
+import type { GuestConfigView } from '../../../contract/rest.gen.ts'
 import { compareText } from '../../../lib/compareText.ts'
 import { formatBytes } from '../../../lib/format.ts'
 
@@ -40,7 +40,7 @@ export const SCSI_CONTROLLERS: Readonly<Record<string, string>> = {
 
 export const isOn = (value: string | undefined): boolean => /^(1|on|yes|true)$/i.test(value ?? '')
 
-export const toSettings = ({ entries }: GuestConfig): Settings =>
+export const toSettings = ({ entries }: GuestConfigView): Settings =>
   Object.fromEntries(entries.map(({ key, value }) => [key, value]))
 
 /** Parses Proxmox's `value,key=value` format. The value without a key is stored under `defaultKey`. */

@@ -5,18 +5,18 @@ import { DescriptionList } from '../../../components/layout/DescriptionList.tsx'
 import { Panel } from '../../../components/layout/Panel.tsx'
 import { RowButton } from '../../../components/RowButton.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
-import type { Role, SecondFactorPolicyView } from '../../../contract/rest.gen.ts'
+import type { AccountRole, SecondFactorPolicyView } from '../../../contract/rest.gen.ts'
 import { capitalize } from '../../../lib/format.ts'
 import { factorPolicyQuery, factorsQuery, resetFactors, setFactorPolicy } from './api.ts'
 import { PasswordDialog } from './PasswordDialog.tsx'
 
-const ROLES: readonly (readonly [Role, string])[] = [
+const ROLES: readonly (readonly [AccountRole, string])[] = [
   ['admin', 'administrators'],
   ['operator', 'operators'],
   ['viewer', 'viewers'],
 ]
 
-const describeRoles = (roles: readonly Role[]): string =>
+const describeRoles = (roles: readonly AccountRole[]): string =>
   ROLES.filter(([role]) => roles.includes(role))
     .map(([, name]) => name)
     .join(', ')

@@ -3,7 +3,7 @@ import type { GuestView } from '../../../contract/hubs.gen.ts'
 import type { ToolView } from '../../../contract/rest.gen.ts'
 import { compareText } from '../../../lib/compareText.ts'
 import { getToolGuestType } from '../../actions/toolGuestType.ts'
-import { hasRole, type Role } from '../../auth/store.ts'
+import { type AccountRole, hasRole } from '../../auth/store.ts'
 import { asSchema } from '../../tools/schema.ts'
 import { formatAction, SNAPSHOT_TOOL } from './scheduleDisplay.tsx'
 
@@ -53,7 +53,7 @@ const TEMPLATE_TOOLS = new Set(['backup_guest', 'clone_guest', 'migrate_guest'])
 const findPair = (tool: string) =>
   POWER_ACTIONS.find(({ vm, container }) => tool === vm || tool === container)
 
-export const isSchedulable = (tool: ToolView, role: Role | null): boolean =>
+export const isSchedulable = (tool: ToolView, role: AccountRole | null): boolean =>
   tool.tier !== 'green' &&
   tool.tier !== 'black' &&
   tool.connected &&
