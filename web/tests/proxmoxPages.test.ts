@@ -7,14 +7,14 @@ import {
   PROXMOX_PAGE,
 } from '../src/features/clusters/resources/proxmoxPages.ts'
 
-const server = join(import.meta.dirname, '../../src/Server')
+const server = join(import.meta.dirname, '../../src')
 const read = (path: string): string => readFileSync(join(server, path), 'utf8')
 
-const KNOWN_ERRORS = 'Clusters/KnownErrors/Entries'
+const KNOWN_ERRORS = 'Integrations/Clusters/KnownErrors/Entries'
 const ADVICE_FILES = [
-  'Monitoring/Remedies/remedies.tsv',
+  'Monitoring/Problems/Fixes/remedies.tsv',
   'Monitoring/Problems/problem-kinds.tsv',
-  'Monitoring/HealthChecks/recommendation-kinds.tsv',
+  'Monitoring/Problems/Recommendations/recommendation-kinds.tsv',
   ...readdirSync(join(server, KNOWN_ERRORS)).map((file) => `${KNOWN_ERRORS}/${file}`),
 ]
 /** The pages of Jarvis itself. */
@@ -49,7 +49,8 @@ it.each([
   { list: 'NodeTabs', pages: NODE_PAGES },
 ])('the server builds a link to each tab in $list', ({ list, pages }) => {
   const [, tabs = ''] =
-    new RegExp(`${list} =\\s*\\[([^\\]]*)`).exec(read('Clusters/Queries/ProxmoxLinkApi.cs')) ?? []
+    new RegExp(`${list} =\\s*\\[([^\\]]*)`).exec(read('Integrations/Clusters/Queries/ProxmoxLinkApi.cs')) ??
+    []
 
   expect(Object.values(pages).filter((tab) => !tabs.includes(`"${tab}"`))).toEqual([])
 })

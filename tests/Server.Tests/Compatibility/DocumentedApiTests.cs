@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Platform.Search;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.Extensions.DependencyInjection;
@@ -47,9 +46,7 @@ public sealed partial class DocumentedApiTests
         var declared =
             string.Concat(tools.Select(tool => $"\"{tool.Name}\"{tool.Schema}{tool.ResultSchema}"))
             + $"\"{ReverseCall.RunArgument}\""
-            + ReadSources("Mcp")
-            + ReadSources("Assistant")
-            + ReadSources("LanguageModels");
+            + ProductSources.Read("Server/Mcp", "Assistant/Chat", "Integrations/LanguageModels");
         var pages = Pages.Where(page => page.Id is not "reference--metrics");
 
         AssertAllExist(pages, SnakeCaseName, 200, match =>
@@ -66,7 +63,8 @@ public sealed partial class DocumentedApiTests
         var scrape = await JsonClient.ReadTextAsync(await admin.SendAsync(HttpMethod.Get, "/metrics"));
         var factory = server.Services.GetRequiredService<IMeterFactory>();
         // A gauge without a value, such as that of a fan, is not in a scrape.
-        List<string> published = [.. MetricName.Matches(scrape + ReadSources("")).Select(match => match.Value)];
+        var sources = ProductSources.Read(ProductSources.ServerFolders);
+        List<string> published = [.. MetricName.Matches(scrape + sources).Select(match => match.Value)];
         using var listener = new MeterListener();
         listener.InstrumentPublished = (instrument, _) =>
         {
@@ -143,17 +141,6 @@ public sealed partial class DocumentedApiTests
                     pair.First.Parts[0] is not RoutePatternLiteralPart literal || literal.Content == pair.Second
                 );
     }
-
-    private static string ReadSources(string folder) =>
-        string.Concat(
-            Directory
-                .EnumerateFiles(
-                    Path.Combine(TestEncoderModel.FindRepositoryRoot(), "src/Server", folder),
-                    "*.cs",
-                    SearchOption.AllDirectories
-                )
-                .Select(File.ReadAllText)
-        );
 
     private static async Task<TestServer> StartDemoAsync()
     {

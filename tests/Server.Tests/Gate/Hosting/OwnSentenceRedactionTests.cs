@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Assistant.Chat;
 
 namespace Jarvis.Server.Tests.Gate.Hosting;
 
@@ -12,20 +11,20 @@ public sealed partial class OwnSentenceRedactionTests
 {
     private const string LiteralText = """(?<text>(?:\\.|\{[^{}\n]*\}|[^"\\\n{])*)""";
 
-    private static readonly string[] Projects = ["Proxmox", "Safety", "Server"];
+    private static readonly string[] Projects = ["Proxmox", "Gate/Safety", .. ProductSources.ServerFolders];
 
     /// <summary>The sign-in protocols answer over HTTP only, and must use the word "authorization".</summary>
     private static readonly string[] UnredactedFolders =
     [
-        "Server/Auth/",
-        "Server/Gate/OAuth/",
-        "Server/Platform/Http/",
+        "Platform/Auth/",
+        "Gate/Hosting/OAuth/",
+        "Platform/Core/Http/",
     ];
 
     [Fact]
     public void The_redactor_leaves_every_sentence_in_the_source_alone()
     {
-        var root = Path.Combine(TestEncoderModel.FindRepositoryRoot(), "src");
+        var root = ProductSources.Root;
         var sentences = (
             from project in Projects
             from file in Directory.EnumerateFiles(Path.Combine(root, project), "*", SearchOption.AllDirectories)

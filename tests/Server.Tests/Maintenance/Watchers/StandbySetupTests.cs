@@ -10,21 +10,23 @@ public sealed class StandbySetupTests
     private static readonly string[] ExcludedNamespaces =
     [
         "Jarvis.Safety",
-        "Jarvis.Server.Assistant",
-        "Jarvis.Server.LanguageModels",
-        "Jarvis.Server.Auth",
-        "Jarvis.Server.Automation",
-        "Jarvis.Server.Gate",
-        "Jarvis.Server.Hosts",
-        "Jarvis.Server.Mcp",
-        "Jarvis.Server.Monitoring.Runbooks",
-        "Jarvis.Server.Operations",
-        "Jarvis.Server.Platform.Http",
-        "Jarvis.Server.Search",
-        "Jarvis.Server.Voice",
+        "Jarvis.Assistant",
+        "Jarvis.Automation",
+        "Jarvis.Gate",
+        "Jarvis.Integrations.Hosts",
+        "Jarvis.Integrations.LanguageModels",
+        "Jarvis.Maintenance.GuestChanges",
+        "Jarvis.Maintenance.Power",
+        "Jarvis.Maintenance.Updates",
+        "Jarvis.Operations",
+        "Jarvis.Platform.Auth",
+        "Jarvis.Platform.Search",
+        "Jarvis.Server",
         "Microsoft.AspNetCore.Hosting.Server",
         "Microsoft.AspNetCore.SignalR",
     ];
+
+    private static readonly string[] ExcludedFolders = ["Monitoring/Problems/Runbooks", "Platform/Core/Http"];
 
     /// <summary>Fails when detection or a channel gets a dependency that only the full server has.</summary>
     [Fact]
@@ -45,6 +47,8 @@ public sealed class StandbySetupTests
                 $"{service.ServiceType.Namespace}.".StartsWith($"{name}.", StringComparison.Ordinal)
             )
         );
+        var excludedTypes = ProductSources.GetTypeNames(ExcludedFolders);
+        Assert.DoesNotContain(builder.Services, service => excludedTypes.Contains(service.ServiceType.Name));
         var host = builder.Build();
         await using ((IAsyncDisposable)host)
         {

@@ -233,7 +233,7 @@ public sealed partial class ResourceGaugeTests
     }
 
     private static string GetDashboardPath([CallerFilePath] string file = "") =>
-        Path.Combine(Path.GetDirectoryName(file)!, "../../../contrib/grafana/jarvis.json");
+        Path.Combine(Path.GetDirectoryName(file)!, "../../../../contrib/grafana/jarvis.json");
 
     private static async Task<string[]> ScrapeAsync(GaugeInputs inputs, int maxResources = 10)
     {

@@ -170,7 +170,7 @@ internal sealed class OidcRig(ExternalProgram provider, TestServer server, strin
     }
 
     private static string GetScriptPath([CallerFilePath] string file = "") =>
-        Path.GetFullPath("../../../../web/tests/support/oidcProvider.mjs", Path.GetDirectoryName(file)!);
+        Path.GetFullPath("../../../../../web/tests/support/oidcProvider.mjs", Path.GetDirectoryName(file)!);
 
     private static async Task<OidcCallbackRequest> FollowRedirectsAsync(Uri address)
     {

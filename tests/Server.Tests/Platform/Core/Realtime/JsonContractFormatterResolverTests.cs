@@ -26,7 +26,10 @@ public sealed class JsonContractFormatterResolverTests
     public static TheoryData<Type> Carried =>
         [
             .. from hub in ServerAssemblies.All.SelectMany(assembly => assembly.GetTypes())
-            where hub.IsInterface && hub.Namespace?.EndsWith(".Hubs", StringComparison.Ordinal) == true
+            where hub.IsInterface
+            where
+                hub.Name.EndsWith("Hub", StringComparison.Ordinal)
+                || hub.Name.EndsWith("HubClient", StringComparison.Ordinal)
             from method in hub.GetMethods()
             from type in method
                 .GetParameters()
@@ -103,7 +106,7 @@ public sealed class JsonContractFormatterResolverTests
         }
 
         Jarvis.Architecture.Golden.Matches(
-            "../../../../web/tests/contract/calls.golden.json",
+            "../../../../../web/tests/contract/calls.golden.json",
             calls.ToJsonString(new() { WriteIndented = true }) + "\n"
         );
     }
