@@ -1,3 +1,4 @@
+using Jarvis.Platform.Core;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 
@@ -12,6 +13,9 @@ internal sealed record Dependency(string Source, string Target);
 /// </summary>
 internal static class CodeGraph
 {
+    /// <summary>The references in all of the server's projects.</summary>
+    public static IReadOnlyList<Dependency> Server { get; } = [.. ServerAssemblies.All.SelectMany(Read)];
+
     public static IReadOnlyList<Dependency> Read(System.Reflection.Assembly assembly)
     {
         using var module = ModuleDefinition.ReadModule(assembly.Location);

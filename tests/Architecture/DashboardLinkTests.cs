@@ -25,13 +25,13 @@ public sealed partial class DashboardLinkTests
     [Fact]
     public void No_other_class_builds_a_link_to_the_dashboard()
     {
-        var files = Directory
-            .EnumerateFiles(Path.Combine(Repository.Root, "src/Server"), "*.cs", SearchOption.AllDirectories)
+        var files = Repository
+            .ServerCode()
             .Where(file =>
                 Path.GetFileName(file) != "DashboardLinks.cs" && !file.EndsWith("Api.cs", StringComparison.Ordinal)
             );
 
-        Assert.Empty(files.Where(file => PagePath().IsMatch(File.ReadAllText(file))).Select(Path.GetFileName));
+        Assert.Empty(files.Where(file => PagePath().IsMatch(Repository.Text(file))).Select(Path.GetFileName));
     }
 
     private static IEnumerable<string> CreateExamples(MethodInfo method)

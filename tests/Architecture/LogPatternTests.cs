@@ -8,7 +8,7 @@ public sealed partial class LogPatternTests
     [Fact]
     public void Code_that_uses_journal_entries_has_no_patterns_for_their_text() =>
         Expect.None(
-            from file in Repository.CSharp("src/Server")
+            from file in Repository.ServerCode()
             where Path.GetFileName(file) is not "JournalEntry.cs"
             let code = Repository.Text(file)
             where JournalUse().IsMatch(code)

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Architecture;
 
@@ -19,6 +20,14 @@ internal static class Repository
 
     public static string Root { get; } = Path.GetFullPath(Path.Combine(GetSourceFolder(), "..", ".."));
 
+    /// <summary>The folders of the server's projects. Each project references only those before it.</summary>
+    public static string[] ServerFolders { get; } =
+    [
+        .. ServerAssemblies.All.Select(assembly =>
+            $"src/{assembly.GetName().Name!["Jarvis.".Length..].Replace('.', '/')}"
+        ),
+    ];
+
     public static string FullPath(string path) => Path.Combine(Root, path);
 
     public static string RelativePath(string path) => Path.GetRelativePath(Root, path).Replace('\\', '/');
@@ -37,6 +46,12 @@ internal static class Repository
         from file in Files(folder, ".cs")
         where !file.Contains("/Migrations/", StringComparison.Ordinal)
         select file;
+
+    public static IEnumerable<string> ServerCode() => CSharp(ServerFolders);
+
+    /// <summary>Returns the first two folders below <c>src</c>, such as <c>Platform/Auth</c>, or null if there are fewer.</summary>
+    public static string? GetFeature(string file) =>
+        file.Split('/') is ["src", var project, var feature, _, ..] ? $"{project}/{feature}" : null;
 
     public static string[] Lines(string path) => File.ReadAllLines(FullPath(path));
 

@@ -64,11 +64,7 @@ public sealed partial class SafetyCaseTests
     [Fact]
     public void No_case_is_deferred_for_a_feature_that_exists()
     {
-        var features = Assemblies
-            .Types.Select(t => (t.Namespace ?? "").Split('.'))
-            .Where(n => n is ["Jarvis", "Server", _, ..])
-            .SelectMany(n => n[2..])
-            .ToHashSet();
+        var features = Repository.ServerCode().SelectMany(file => file.Split('/')[1..^1]).ToHashSet();
         var tools = ToolCatalogue.Of(
             ServerAssemblies
                 .All.SelectMany(assembly => assembly.GetTypes())

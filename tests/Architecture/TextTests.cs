@@ -43,7 +43,7 @@ public sealed partial class TextTests
     [Fact]
     public void Configuration_is_read_only_in_setup_classes() =>
         Expect.None(
-            from hit in FindMatches(ReadsConfiguration, "src/Server")
+            from hit in FindMatches(ReadsConfiguration, Repository.ServerFolders)
             where
                 !hit.Contains("Setup.cs:", StringComparison.Ordinal)
                 && !hit.StartsWith("src/Server/Program.cs:", StringComparison.Ordinal)
@@ -53,7 +53,6 @@ public sealed partial class TextTests
 
     private static IEnumerable<string> FindMatches(Regex pattern, params string[] folders) =>
         from folder in folders
-        where Directory.Exists(Repository.FullPath(folder))
         from file in Repository.Files(folder, ".cs", ".ts", ".tsx", ".css", ".md", ".sh")
         where !file.StartsWith("tests/Architecture/TextTests.cs", StringComparison.Ordinal)
         from line in Repository.Lines(file).Index()
@@ -68,7 +67,7 @@ public sealed partial class TextTests
     [GeneratedRegex(@"\b(TODO|FIXME|HACK|XXX)\b|\b[Ii]ssue #?\d|\b[Pp]hase \d|/work/")]
     private static partial Regex WorkNote { get; }
 
-    [GeneratedRegex("^src/Server/(Demo|Platform/(Configuration|Hosting|Http|Telemetry|Tls))/")]
+    [GeneratedRegex("^src/Platform/(Demo|Core/(Configuration|Hosting|Http|Telemetry|Tls))/")]
     private static partial Regex StartupFolder { get; }
 
     [GeneratedRegex("#pragma warning disable|SuppressMessage")]
@@ -77,8 +76,6 @@ public sealed partial class TextTests
     [GeneratedRegex("= (default|null)!;")]
     private static partial Regex NullForgivingInitializer { get; }
 
-    [GeneratedRegex(
-        @"\bIConfiguration\b|(?<!ClusterOrigin|Platform)\.Configuration\b|Environment\.GetEnvironmentVariable"
-    )]
+    [GeneratedRegex(@"\bIConfiguration\b|(?<!ClusterOrigin)\.Configuration\b|Environment\.GetEnvironmentVariable")]
     private static partial Regex ReadsConfiguration { get; }
 }

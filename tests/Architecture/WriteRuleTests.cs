@@ -17,7 +17,10 @@ namespace Jarvis.Architecture;
 /// </summary>
 public sealed class WriteRuleTests
 {
-    private const string Root = "Jarvis.Server.";
+    private static readonly string[] ServerPrefixes =
+    [
+        .. ServerAssemblies.All.Select(assembly => $"{assembly.GetName().Name}."),
+    ];
 
     private static readonly CallGraph Graph = new([
         .. ServerAssemblies
@@ -31,7 +34,8 @@ public sealed class WriteRuleTests
     private static readonly string[] Exemptions = [.. DependencyRules.WritesOutsideTools.Keys];
 
     [Fact]
-    public void Only_the_apply_functions_of_tools_reach_a_write() => Expect.None(FindViolations(Exemptions, Root));
+    public void Only_the_apply_functions_of_tools_reach_a_write() =>
+        Expect.None(FindViolations(Exemptions, ServerPrefixes));
 
     [Fact]
     public void Only_the_gate_calls_an_apply_function() =>
@@ -54,7 +58,9 @@ public sealed class WriteRuleTests
 
     [Fact]
     public void Every_exemption_is_needed() =>
-        Assert.All(Exemptions, exemption => Assert.NotEmpty(FindViolations([.. Exemptions.Except([exemption])], Root)));
+        Assert.All(Exemptions, exemption =>
+            Assert.NotEmpty(FindViolations([.. Exemptions.Except([exemption])], ServerPrefixes))
+        );
 
     [Theory]
     [InlineData(nameof(WriteRuleProbe.StartInLambdaAsync))]
@@ -79,7 +85,7 @@ public sealed class WriteRuleTests
         );
 
         Assert.Superset(
-            new HashSet<string> { "Jarvis.Server.Automation", "Jarvis.Server.Monitoring", "Jarvis.Proxmox" },
+            new HashSet<string> { "Jarvis.Maintenance", "Jarvis.Operations", "Jarvis.Proxmox" },
             chain.Select(method => method.Module.Assembly.Name.Name).ToHashSet()
         );
     }
@@ -174,16 +180,23 @@ public sealed class WriteRuleTests
 
     private static string GetName(MethodDefinition method) => $"{CallGraph.GetTypeName(method)}.{method.Name}";
 
-    private static List<string> FindViolations(string[] exemptions, string entryPrefix)
+    /// <summary>Adds the namespace to <c>Type</c> or <c>Type.Method</c>.</summary>
+    private static string Qualify(string name)
     {
-        var exemptPrefixes = exemptions.Select(name => $"{Root}{name}.").ToList();
+        var parts = name.Split('.');
+        return string.Join('.', parts.Skip(1).Prepend(SourceTypes.GetFullName(parts[0])));
+    }
+
+    private static List<string> FindViolations(string[] exemptions, params string[] entryPrefixes)
+    {
+        var exemptPrefixes = exemptions.Select(name => $"{Qualify(name)}.").ToList();
         var writes = Graph.FindEntryPoints(Writes, IsExempt).Where(chain => GetTier(chain[0]) is null or Tier.Green);
         var unplanned = Graph.FindEntryPoints(Writes, method => IsExempt(method) || ApplyFunctions.Contains(method));
         var commands = Graph.FindEntryPoints(Commands, IsExempt).Where(chain => GetTier(chain[0]) is null);
         return
         [
             .. from chain in writes.Concat(unplanned).Concat(commands)
-            where GetName(chain[0]).StartsWith(entryPrefix, StringComparison.Ordinal)
+            where entryPrefixes.Any(prefix => GetName(chain[0]).StartsWith(prefix, StringComparison.Ordinal))
             select string.Join(
                 " -> ",
                 chain.Where(m => m.Name != "MoveNext").Select(m => string.Join('.', GetName(m).Split('.')[^2..]))

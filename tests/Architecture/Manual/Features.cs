@@ -3,85 +3,102 @@ namespace Jarvis.Architecture.Manual;
 /// <summary>Assigns the product's types to the headings of the generated pages.</summary>
 internal static class Features
 {
-    /// <summary>Heading => prefixes of type names, below <c>Jarvis.Server</c> or <c>Jarvis</c>. The longest prefix wins.</summary>
-    private static readonly Dictionary<string, string[]> Prefixes = new()
+    /// <summary>Heading => folders below <c>src</c>, and names of types. A type's name wins, and then the deepest folder.</summary>
+    private static readonly Dictionary<string, string[]> EntriesByHeading = new()
     {
-        ["Apps"] = ["Apps"],
-        ["Assistant"] = ["Assistant", "LanguageModels", "Search", "WebAccess", "Cli.Eval"],
+        ["Apps"] = ["Maintenance/Apps/"],
+        ["Assistant"] =
+        [
+            "Assistant/Chat/",
+            "Integrations/LanguageModels/",
+            "Platform/Search/",
+            "Platform/WebAccess/",
+            "EvalArguments",
+            "EvalCommand",
+        ],
         ["Automatic fixes and runbooks"] =
         [
-            "Monitoring.Remediation",
-            "Monitoring.Runbooks",
-            "Backups.Alerts.Re",
-            "Platform.Inputs.YamlText",
+            "Monitoring/Problems/Fixes/",
+            "Monitoring/Problems/Runbooks/",
+            "ReclaimStorage",
+            "RetryFailedBackup",
+            "YamlText",
         ],
-        ["Backup servers"] = ["Backups.Pbs"],
-        ["Backups"] = ["Backups"],
+        ["Backup servers"] = ["Maintenance/Backups/Pbs/"],
+        ["Backups"] = ["Maintenance/Backups/"],
         ["Capacity and storage"] =
         [
-            "Capacity",
-            "Automation.DiskSpace",
-            "Clusters.Actions.ThinPoolGuard",
-            "Clusters.Rules",
-            "Monitoring.Detection.Forecast",
-            "Operations.Storages",
+            "Integrations/Clusters/Rules/",
+            "Maintenance/Capacity/",
+            "Operations/Guests/DiskSpace/",
+            "Operations/Storages/",
+            "Forecast",
+            "ThinPoolGuard",
         ],
-        ["Change history"] = ["Investigation.Changes", "Clusters.Activities", "Clusters.History"],
-        ["Clusters and nodes"] = ["Clusters", "Operations.Nodes", "Monitoring.Checks", "Monitoring.Detection"],
-        ["Diagnosis and investigations"] = ["Investigation"],
+        ["Change history"] =
+        [
+            "Assistant/Investigation/Changes/",
+            "Integrations/Clusters/Activities/",
+            "Integrations/Clusters/History/",
+        ],
+        ["Clusters and nodes"] =
+        [
+            "Integrations/Clusters/",
+            "Monitoring/Problems/Checks/",
+            "Monitoring/Problems/Detection/",
+            "Operations/Nodes/",
+            "MaintenanceTools",
+        ],
+        ["Diagnosis and investigations"] = ["Assistant/Investigation/"],
         ["File restore and host configuration"] =
         [
-            "Backups.FileRestore",
-            "Backups.HostConfig",
-            "Hosts.ConfigFiles",
-            "Platform.Formatting.TextDiff",
+            "Integrations/Hosts/ConfigFiles/",
+            "Maintenance/Backups/FileRestore/",
+            "Maintenance/Backups/HostConfig/",
+            "TextDiff",
         ],
         ["Guests"] =
         [
-            "Operations",
-            "Automation.Bulk",
-            "Backups.Deletion",
-            "Clusters.Identity",
-            "Clusters.Queries.Guests",
+            "Automation/BulkActions/",
+            "Integrations/Clusters/Identity/",
+            "Integrations/Clusters/Queries/Guests/",
+            "Maintenance/Backups/Deletion/",
+            "Operations/",
+            "EvacuationLog",
+            "EvacuationTools",
         ],
-        ["Inside guests"] = ["Automation.GuestChanges"],
-        ["Jarvis itself"] = ["Cli", "Platform", "Backups.SelfBackups"],
-        ["Jobs"] = ["Automation.Jobs", "Safety.Job", "Safety.SafetyStore"],
-        ["Known errors"] = ["Clusters.KnownErrors", "Monitoring.Patrol"],
-        ["MCP and OAuth"] = ["Mcp", "Gate.OAuth"],
-        ["Notifications and Telegram"] = ["Notifications", "Messaging", "SelfMonitor"],
-        ["Power and UPS"] = ["Automation.Power", "Ups"],
-        ["Problems and recommendations"] = ["Monitoring"],
-        ["Restore tests"] = ["Backups.Drills"],
-        ["Safety and approvals"] = ["Safety", "Gate", "Clusters.Dependencies"],
-        ["Schedules"] = ["Automation.Schedules", "Operations.Snapshots.ManagedSnapshot"],
-        ["Sensors"] = ["Hosts.Temperatures", "Monitoring.Checks.SensorCheck"],
-        ["Service checks"] = ["Monitoring.ServiceChecks"],
-        ["Smart home and cameras"] = ["Home", "Cameras", "Auth.Sessions.SignedUrl"],
-        ["SSH, files and terminals"] = ["Hosts"],
-        ["Standing requests"] = ["Assistant.StandingRequests", "Platform.Scheduling"],
-        ["Updates"] =
-        [
-            "Automation.GuestUpdates",
-            "Automation.RestorePoints",
-            "Automation.PendingUpdates",
-            "Automation.RollingUpdates",
-            "Operations.Packages",
-            "Operations.Upkeep",
-        ],
-        ["Users and sign-in"] = ["Auth", "Safety.AccessScope"],
-        ["Voice"] = ["Voice"],
-        ["Watchers"] = ["Watchers"],
+        ["Inside guests"] = ["Maintenance/GuestChanges/"],
+        ["Jarvis itself"] = ["Maintenance/Backups/SelfBackups/", "Platform/Core/", "Server/Cli/"],
+        ["Jobs"] = ["Automation/Jobs/", "Gate/Safety/Jobs/", "SafetyStore"],
+        ["Known errors"] = ["Integrations/Clusters/KnownErrors/", "Monitoring/Problems/Checks/Patrol/"],
+        ["MCP and OAuth"] = ["Gate/Hosting/OAuth/", "Server/Mcp/"],
+        ["Notifications and Telegram"] = ["Integrations/Notifications/", "Server/Messaging/", "SelfMonitor"],
+        ["Power and UPS"] = ["Maintenance/Power/"],
+        ["Problems and recommendations"] = ["Maintenance/Updates/OwnVersion/", "Monitoring/", "Remedy"],
+        ["Restore tests"] = ["Maintenance/Backups/Drills/"],
+        ["Safety and approvals"] = ["Gate/", "Integrations/Clusters/Dependencies/"],
+        ["Schedules"] = ["Automation/Schedules/"],
+        ["Sensors"] = ["Integrations/Hosts/Temperatures/", "SensorCheck"],
+        ["Service checks"] = ["Monitoring/Problems/ServiceChecks/"],
+        ["Smart home and cameras"] = ["Integrations/Cameras/", "Integrations/Home/", "SignedUrlService"],
+        ["SSH, files and terminals"] = ["Integrations/Hosts/"],
+        ["Standing requests"] = ["Assistant/Chat/StandingRequests/", "Platform/Core/Scheduling/"],
+        ["Updates"] = ["Maintenance/Updates/", "RestorePointTools"],
+        ["Users and sign-in"] = ["Platform/Auth/", "AccessScope"],
+        ["Voice"] = ["Server/Voice/"],
+        ["Watchers"] = ["Maintenance/Watchers/"],
     };
+
+    public static IEnumerable<string> Entries => EntriesByHeading.Values.SelectMany(entries => entries);
 
     public static string GetHeading(Type type)
     {
-        var name = type.FullName!.Replace("Jarvis.Server.", "Jarvis.", StringComparison.Ordinal);
+        var source = SourceTypes.Find(type.FullName!);
         var headings =
-            from feature in Prefixes
-            from prefix in feature.Value
-            where name.StartsWith($"Jarvis.{prefix}", StringComparison.Ordinal)
-            orderby prefix.Length descending
+            from feature in EntriesByHeading
+            from entry in feature.Value
+            where source is not null && source.Matches(entry)
+            orderby entry.EndsWith('/'), entry.Length descending
             select feature.Key;
         return headings.FirstOrDefault() ?? throw new InvalidOperationException($"Add {type} to {nameof(Features)}.");
     }
