@@ -15,7 +15,7 @@ public sealed record ReadPolicy
     /// <summary>Runs before the cache is searched, and throws to refuse the request.</summary>
     public Action<ProxmoxRequest> Authorize { get; init; } = static _ => { };
 
-    /// <summary>Runs after <see cref="ProxmoxOptions.AdmitCall"/>, and throws to keep the request from being sent.</summary>
+    /// <summary>Runs after the waits for the budget and the queue, and throws to keep the request from being sent.</summary>
     public Action BeforeSend { get; init; } = static () => { };
 
     /// <summary>Returns the queue that limits concurrent reads of this kind, or null.</summary>

@@ -202,6 +202,31 @@ public sealed class ViewTests
         Assert.Equal((1, 1), (Count(server, "/pools"), queue.CurrentCount));
     }
 
+    [Fact]
+    public async Task A_request_that_is_refused_while_it_is_queued_is_not_sent_and_frees_its_place()
+    {
+        await using var server = CreateServer();
+        using var client = new ProxmoxClient(Clients.Options(server), clock);
+        using var queue = new SemaphoreSlim(0);
+        var isPaused = false;
+        var view = client.CreateView(OneMinute with { SelectQueue = _ => queue, BeforeSend = RequireUnpaused });
+        var queued = view.GetPoolsAsync(Cancellation);
+
+        isPaused = true;
+        queue.Release();
+
+        await Assert.ThrowsAsync<InvalidOperationException>(() => queued);
+        Assert.Equal((0, 1), (Count(server, "/pools"), queue.CurrentCount));
+
+        void RequireUnpaused()
+        {
+            if (isPaused)
+            {
+                throw new InvalidOperationException("The cluster is paused.");
+            }
+        }
+    }
+
     private static int Count(ScriptedServer server, string suffix) =>
         server.Requests.Count(request => request.Target.EndsWith(suffix, StringComparison.Ordinal));
 

@@ -82,9 +82,18 @@ public sealed partial class ProxmoxClient
 
         // Both waits precede the shared request, so that no other caller joins one that is waiting.
         await options.AdmitCall(linked.Token);
-        rules.BeforeSend();
         var queue = rules.SelectQueue(request);
         await (queue?.WaitAsync(linked.Token) ?? Task.CompletedTask);
+        try
+        {
+            rules.BeforeSend();
+        }
+        catch
+        {
+            queue?.Release();
+            throw;
+        }
+
         var shared = isCached ? FindResponse() : null;
         if (shared is not null)
         {
