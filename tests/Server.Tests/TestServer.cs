@@ -5,6 +5,7 @@ using System.Text.Json;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;
+using Jarvis.Safety;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Json;
@@ -72,6 +73,8 @@ internal sealed class TestServer : IAsyncDisposable
     )
     {
         QuickRun.SkipServerTest();
+        // The test's scope would hide an entry point of the server that enters none.
+        using var noScope = AmbientScope.Leave();
         var folder = new TestFolder();
         time ??= new TestClock(now ?? new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero));
         List<string> args =

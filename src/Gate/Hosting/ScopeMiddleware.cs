@@ -6,7 +6,8 @@ using Microsoft.AspNetCore.Authorization;
 namespace Jarvis.Gate.Hosting;
 
 /// <summary>
-/// Refuses callers with a scope on undeclared routes, and runs their other requests in that <see cref="AmbientScope"/>.
+/// Runs each authenticated request in its caller's <see cref="AmbientScope"/>, and refuses callers with a limited scope
+/// on undeclared routes.
 /// </summary>
 internal static class ScopeMiddleware
 {
@@ -21,19 +22,25 @@ internal static class ScopeMiddleware
     private static async Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
         // Without a route, no handler runs: routing itself answers 404, 405 or 415.
-        if (context.GetEndpoint() is not RouteEndpoint endpoint || await GetScopeAsync(context) is not { } scope)
+        if (context.GetEndpoint() is not RouteEndpoint endpoint)
         {
             await next(context);
             return;
         }
 
-        if (endpoint.Metadata.GetMetadata<IAllowAnonymous>() is null && !endpoint.AllowsScope(scope))
+        var scope = await GetScopeAsync(context);
+        if (
+            scope is not null
+            && endpoint.Metadata.GetMetadata<IAllowAnonymous>() is null
+            && !endpoint.AllowsScope(scope)
+        )
         {
             await OutOfScope.ToProblem().ExecuteAsync(context);
             return;
         }
 
-        using var ambientScope = AmbientScope.Enter(scope);
+        var isAnonymous = scope is null && !context.User.Identities.Any(identity => identity.IsAuthenticated);
+        using var ambientScope = isAnonymous ? AmbientScope.Leave() : AmbientScope.Enter(scope);
         await next(context);
     }
 

@@ -3,6 +3,7 @@ using Jarvis.Integrations.Notifications;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;
+using Jarvis.Safety;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -127,6 +128,8 @@ internal static class WatchersApi
             return ApiError.Forbidden(WatchProtocol.RevokedCode, "This watcher was removed or replaced.").ToProblem();
         }
 
+        // A watcher is a part of Jarvis, and has no account.
+        using var unscoped = AmbientScope.Enter(null);
         var address = context.Connection.RemoteIpAddress?.ToString();
         return TypedResults.Ok(await checkIns.CheckInAsync(watcher, address, request, cancellationToken));
     }

@@ -6,20 +6,30 @@ namespace Jarvis.Safety;
 /// </summary>
 public static class AmbientScope
 {
-    private static readonly AsyncLocal<AccessScope?> Value = new();
+    private static readonly AsyncLocal<Entry?> Value = new();
 
-    /// <summary>Null for an unrestricted caller and for background work.</summary>
-    public static AccessScope? Current => Value.Value;
+    /// <summary>Null for an unrestricted caller, for Jarvis itself, and unless <see cref="IsEntered"/>.</summary>
+    public static AccessScope? Current => Value.Value?.Scope;
 
-    /// <summary>Replaces the current scope until the result is disposed.</summary>
-    public static IDisposable Enter(AccessScope? scope)
+    /// <summary>Whether an entry point has stated for whom the current code runs.</summary>
+    public static bool IsEntered => Value.Value is not null;
+
+    /// <summary>Replaces the current scope until the result is disposed. Null is unrestricted.</summary>
+    public static IDisposable Enter(AccessScope? scope) => Replace(new(scope));
+
+    /// <summary>Leaves the current scope until the result is disposed, for code that has no known caller.</summary>
+    public static IDisposable Leave() => Replace(null);
+
+    private static Restorer Replace(Entry? entry)
     {
         var restorer = new Restorer(Value.Value);
-        Value.Value = scope;
+        Value.Value = entry;
         return restorer;
     }
 
-    private sealed class Restorer(AccessScope? previous) : IDisposable
+    private sealed record Entry(AccessScope? Scope);
+
+    private sealed class Restorer(Entry? previous) : IDisposable
     {
         public void Dispose() => Value.Value = previous;
     }

@@ -54,6 +54,7 @@ internal sealed partial class ClusterPoller(
 
     public async Task RunAsync(CancellationToken stoppingToken)
     {
+        using var unscoped = AmbientScope.Enter(null);
         _budget.MarkAsPoll();
         var messages = Channel.CreateBounded<PollerMessage>(
             new BoundedChannelOptions(QueueCapacity) { FullMode = BoundedChannelFullMode.Wait, SingleReader = true }

@@ -11,8 +11,23 @@ internal sealed class CallerScope
     /// <summary>Jarvis itself, which sees everything. Filter the result before a caller gets it.</summary>
     public static CallerScope Jarvis { get; } = new(null);
 
-    /// <summary>The user or API key of the current request or tool call.</summary>
-    public static CallerScope Current => AmbientScope.Current is { } access ? RestrictedTo(access) : Jarvis;
+    /// <summary>The user or API key of the current request or tool call, or <see cref="Jarvis"/> in a worker.</summary>
+    /// <exception cref="InvalidOperationException">No entry point has entered a scope.</exception>
+    public static CallerScope Current
+    {
+        get
+        {
+            if (!AmbientScope.IsEntered)
+            {
+                throw new InvalidOperationException(
+                    "Cannot read from Proxmox: the caller's scope is unknown. "
+                        + "Call AmbientScope.Enter where this work starts."
+                );
+            }
+
+            return AmbientScope.Current is { } access ? RestrictedTo(access) : Jarvis;
+        }
+    }
 
     /// <summary>Null if there is no restriction.</summary>
     public AccessScope? Access { get; }

@@ -66,7 +66,7 @@ internal sealed class ClusterReader(
         }
 
         // A reader narrows what the query sees of the polled state, and never widens it.
-        using var ambient = AmbientScope.Enter(scope.Access ?? AmbientScope.Current);
+        using var ambient = scope.Access is null ? null : AmbientScope.Enter(scope.Access);
         var isUserRequest = connection.Budget.TryMarkAsUserRequest();
         var policy = new ReadPolicy
         {

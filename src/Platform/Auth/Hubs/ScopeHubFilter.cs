@@ -16,6 +16,16 @@ internal sealed class ScopeHubFilter : IHubFilter
         await next(context);
     }
 
+    public async Task OnDisconnectedAsync(
+        HubLifetimeContext context,
+        Exception? exception,
+        Func<HubLifetimeContext, Exception?, Task> next
+    )
+    {
+        using var ambientScope = AmbientScope.Enter(GetScope(context.Context));
+        await next(context, exception);
+    }
+
     public async ValueTask<object?> InvokeMethodAsync(
         HubInvocationContext invocationContext,
         Func<HubInvocationContext, ValueTask<object?>> next

@@ -1,8 +1,11 @@
+using Jarvis.Safety;
+
 namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// A background service that is restarted after an exception, instead of stopping the server. Register it with
-/// <see cref="WorkerSetup.AddWorker"/>.
+/// <see cref="WorkerSetup.AddWorker"/>. It runs without a restriction, so enter a user's <see cref="AmbientScope"/> to
+/// act for that user.
 /// </summary>
 /// <param name="supervisor">Applies the error policy.</param>
 /// <param name="job">What the worker does, for users: "schedules".</param>
@@ -26,6 +29,7 @@ internal abstract class Worker(WorkerSupervisor supervisor, string job) : Backgr
 
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        using var unscoped = AmbientScope.Enter(null);
         if (!ActsForUsers)
         {
             BackgroundWork.Enter();

@@ -69,6 +69,40 @@ public sealed class ClusterReaderTests
     }
 
     [Fact]
+    public async Task A_read_without_a_scope_is_refused_and_sends_nothing()
+    {
+        await using var rig = await ClusterRig.StartAsync(1);
+        var resolver = rig.Server.Services.GetRequiredService<TargetResolver>();
+        var cluster = rig.Clusters.Only!;
+        var guest = cluster.Current.Guest(101)!;
+
+        using (AmbientScope.Leave())
+        {
+            var refusal = await Assert.ThrowsAsync<InvalidOperationException>(ReadAsync);
+            Assert.Contains("scope is unknown", refusal.Message, StringComparison.Ordinal);
+        }
+
+        Assert.Equal(0, CountCalls(rig, "/snapshot"));
+        Assert.Single(await ReadAsync());
+
+        Task<IReadOnlyList<SnapshotView>> ReadAsync() =>
+            resolver.QueryAsync(cluster, client => SnapshotQuery.ReadAsync(client, guest, Cancellation), Cancellation);
+    }
+
+    [Fact]
+    public async Task The_scope_of_a_test_does_not_flow_into_its_server()
+    {
+        bool? isEnteredInServer = null;
+
+        await using var server = await TestServer.StartAsync(configure: _ =>
+            isEnteredInServer = AmbientScope.IsEntered
+        );
+
+        Assert.False(isEnteredInServer);
+        Assert.Same(CallerScope.Jarvis, CallerScope.Current);
+    }
+
+    [Fact]
     public async Task A_shared_list_is_filtered_for_each_scope()
     {
         await using var rig = await ClusterRig.StartAsync(1);
