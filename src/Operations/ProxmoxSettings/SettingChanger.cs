@@ -112,10 +112,13 @@ internal sealed class SettingChanger(
         });
     }
 
-    /// <summary>Reads the object and its digest again. The checks can take long, and not every object has a digest.</summary>
+    /// <summary>
+    /// Applies the call to the object as it is now, because the checks can take long. The fingerprint can leave out
+    /// settings that the call does not name, and the request must not revert a change to those.
+    /// </summary>
     private async Task RequireUnchangedAsync(SettingEdit edit, string fingerprint, CancellationToken cancellationToken)
     {
-        await reader.ReadAsync(edit, cancellationToken);
+        await writer.PrepareAsync(edit, cancellationToken);
         if (GetFingerprint(edit) != fingerprint)
         {
             throw edit.Refuse("someone else has changed it since the plan was made. Nothing was changed.");

@@ -259,6 +259,14 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
         CancellationToken cancellationToken
     )
     {
+        // HA enforces the state, so an outdated one would start or stop the guest.
+        if (await ReadPowerStateAsync(handle, cancellationToken) != state)
+        {
+            throw new WrongStateException(
+                $"{handle.Guest.DisplayName} was started or stopped since the plan. Try again."
+            );
+        }
+
         RequestParameters values = new() { ["state"] = [state], ["group"] = group is null ? [] : [group] };
         var call = SettingCall.ForTool(SettingObject.Post, ObjectKind, handle.Sid, values);
         await writer.WriteAsync(call, handle.Cluster, run, cancellationToken);
