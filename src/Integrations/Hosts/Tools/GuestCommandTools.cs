@@ -68,6 +68,8 @@ internal sealed class GuestCommandTools(
         var plan = new Plan { Summary = $"Run the read-only command {command} inside {handle.DisplayName}." };
         return new(plan, async (run, cancellationToken) =>
         {
+            // A path may have been replaced by a symlink while the gate checked the plan.
+            await CheckPathsAsync(handle, command, cancellationToken);
             var arguments = FileCommandOutput.GetArguments(command);
             var output = await commands.RunAsync(handle, arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
             return output with { Output = FileCommandOutput.Redact(command, output.Output, run.RedactFile) };

@@ -44,9 +44,7 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
     )
     {
         var shell = shellService.GetShell(node, cluster);
-        await RemotePathResolver.ResolveAsync(pathPolicy, command.Paths, arguments =>
-            shellService.RunAsync(shell, new(arguments), cancellationToken)
-        );
+        await CheckPathsAsync(shell, command, cancellationToken);
         var plan = new Plan
         {
             Summary =
@@ -54,6 +52,8 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
         };
         return new(plan, async (run, cancellationToken) =>
         {
+            // A path may have been replaced by a symlink while the gate checked the plan.
+            await CheckPathsAsync(shell, command, cancellationToken);
             var result = await shellService.RunAsync(
                 shell,
                 new(FileCommandOutput.GetArguments(command))
@@ -119,4 +119,13 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
     /// <summary>Returns the plan warnings for an arbitrary shell command.</summary>
     internal static IReadOnlyList<string> GetWarnings(CommandReading analysis) =>
         [.. analysis.Secrets.Select(path => $"The command refers to {path}, which contains secrets.")];
+
+    private Task<IReadOnlyList<RemoteFileInfo>> CheckPathsAsync(
+        NodeShell shell,
+        ReadCommand command,
+        CancellationToken cancellationToken
+    ) =>
+        RemotePathResolver.ResolveAsync(pathPolicy, command.Paths, arguments =>
+            shellService.RunAsync(shell, new(arguments), cancellationToken)
+        );
 }

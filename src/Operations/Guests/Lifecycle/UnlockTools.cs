@@ -55,16 +55,13 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
                 ),
             ],
         };
-        return new(plan, (run, cancellationToken) => UnlockAsync(handle, lockName, run, cancellationToken));
+        return new(plan, (run, cancellationToken) => UnlockAsync(handle, run, cancellationToken));
     }
 
-    private async Task<UnlockReport> UnlockAsync(
-        GuestHandle handle,
-        string lockName,
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
+    private async Task<UnlockReport> UnlockAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
     {
+        // The command removes any lock, also that of a task which has started since the plan.
+        var (lockName, _) = await GetStaleLockAsync(handle, cancellationToken);
         await taskRunner.RunAsync(
             handle.Cluster,
             handle.Client,
