@@ -51,6 +51,7 @@ public sealed class TypeConventionTests
     [
         "AmbientScope.Value",
         "ReadScope.Ambient",
+        "PlanFileAccess.Current",
         "ScopedState.Cache",
         "SettingsClass.ByAssembly",
         "BackgroundWork.Current",

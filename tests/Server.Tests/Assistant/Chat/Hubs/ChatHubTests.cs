@@ -35,7 +35,9 @@ public sealed partial class ChatHubTests
         {
             await using var connection = CreateConnection(rig);
             var events = Channel.CreateUnbounded<RunEvent>();
-            connection.On<RunEvent>(nameof(IChatClient.RunEventReceived), runEvent => events.Writer.TryWrite(runEvent));
+            connection.On<RunEvent>(nameof(IChatHubClient.RunEventReceived), runEvent =>
+                events.Writer.TryWrite(runEvent)
+            );
             await connection.StartAsync(Cancellation);
             var runs = new OrderedDictionary<string, (long Cursor, string Text)>();
             foreach (var n in Enumerable.Range(clientIndex * RunsPerClient, RunsPerClient))
