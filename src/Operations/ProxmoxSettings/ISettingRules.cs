@@ -10,7 +10,7 @@ internal interface ISettingRules
     Task CheckAsync(SettingEdit edit, CancellationToken cancellationToken);
 
     /// <summary>Does what the plan has announced for the time before the request. An exception stops the change.</summary>
-    Task BeforeWriteAsync(SettingEdit edit, ToolRun run, CancellationToken cancellationToken) => Task.CompletedTask;
+    Task BeforeWriteAsync(SettingEdit edit, CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>Discards what the feature has cached, after a request was sent.</summary>
     void Invalidate(SettingEdit edit) { }

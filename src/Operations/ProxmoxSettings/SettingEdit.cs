@@ -3,6 +3,7 @@ using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Planning;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 
 namespace Jarvis.Operations.ProxmoxSettings;
@@ -39,6 +40,9 @@ internal sealed class SettingEdit(SettingCall call, LiveCluster cluster, Proxmox
 
     /// <summary>Rows for what follows from the change, in addition to those of its settings.</summary>
     public List<Change> Changes { get; } = [];
+
+    /// <summary>The backups that are protected before the request, because the change would let pruning delete them.</summary>
+    public List<StorageVolume> BackupsToProtect { get; } = [];
 
     public List<PlannedTarget> Touches { get; } = [];
 

@@ -1,6 +1,7 @@
 using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 
 namespace Jarvis.Operations.ProxmoxSettings;
@@ -28,14 +29,20 @@ internal sealed class SettingWriter(
     }
 
     /// <summary>Writes the call of a dedicated tool, which has its own plan, checks and undo.</summary>
+    public Task WriteAsync(SettingCall call, LiveCluster cluster, ToolRun run, CancellationToken cancellationToken) =>
+        WriteAsync(call, cluster, [], run, cancellationToken);
+
+    /// <summary>Writes the call of a dedicated tool whose plan protects backups first.</summary>
     public async Task WriteAsync(
         SettingCall call,
         LiveCluster cluster,
+        IReadOnlyList<StorageVolume> backupsToProtect,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
         var edit = reader.Create(call, cluster);
+        edit.BackupsToProtect.AddRange(backupsToProtect);
         await PrepareAsync(edit, cancellationToken);
         await WriteAsync(edit, SettingEditor.CreatePlainRequest(edit, call.Values.ContainsKey), run, cancellationToken);
     }
@@ -55,7 +62,7 @@ internal sealed class SettingWriter(
         var storage = call.Kind is "storage" ? call.Id : null;
         foreach (var rules in Rules)
         {
-            await rules.BeforeWriteAsync(edit, run, cancellationToken);
+            await rules.BeforeWriteAsync(edit, cancellationToken);
         }
 
         await using var tracking = storage is null

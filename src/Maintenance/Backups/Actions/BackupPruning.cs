@@ -8,7 +8,7 @@ namespace Jarvis.Maintenance.Backups;
 internal static class BackupPruning
 {
     /// <summary>Refuses a backup that would exceed the retention limit, or adds the backups that pruning deletes to the plan.</summary>
-    public static async Task<Plan> AddToPlanAsync(
+    public static async Task<PruningPlan> AddToPlanAsync(
         Plan plan,
         GuestHandle handle,
         StorageView storage,
@@ -29,17 +29,15 @@ internal static class BackupPruning
         );
         if (usage is null)
         {
-            return plan with
-            {
-                WarningDetails = [.. plan.WarningDetails, $"Could not check the retention of {storage.Name}: {error}"],
-            };
+            var warning = $"Could not check the retention of {storage.Name}: {error}";
+            return new(plan with { WarningDetails = [.. plan.WarningDetails, warning] }, []);
         }
 
         BackupPreflight.RequireRoomInRetention(handle, usage);
-        return plan;
+        return new(plan, []);
     }
 
-    private static async Task<Plan> AddDeletionsAsync(
+    private static async Task<PruningPlan> AddDeletionsAsync(
         Plan plan,
         GuestHandle handle,
         StorageView storage,
@@ -70,7 +68,7 @@ internal static class BackupPruning
             );
         }
 
-        return plan with
+        plan = plan with
         {
             Summary =
                 $"{plan.Summary} The storage keeps {guest.Retention}, so pruning will then delete "
@@ -91,6 +89,7 @@ internal static class BackupPruning
             ],
             WarningDetails = [.. plan.WarningDetails, .. ListWarnings(forecast, handle.Cluster)],
         };
+        return new(plan, guest.AtRisk);
     }
 
     private static IEnumerable<PlanWarning> ListWarnings(PruningForecast forecast, LiveCluster cluster)

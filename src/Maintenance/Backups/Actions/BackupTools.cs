@@ -6,6 +6,7 @@ using Jarvis.Operations.Networks;
 using Jarvis.Operations.Planning;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 
 namespace Jarvis.Maintenance.Backups;
@@ -129,7 +130,7 @@ internal sealed class BackupTools(
             WarningDetails = warnings,
             Undo = OutlineBackupGuest(mode).Undo,
         };
-        plan = await BackupPruning.AddToPlanAsync(plan, handle, targetStorage, prune, cancellationToken);
+        var pruning = await BackupPruning.AddToPlanAsync(plan, handle, targetStorage, prune, cancellationToken);
         var request = new BackupRequest
         {
             Storage = targetStorage.Name,
@@ -137,7 +138,9 @@ internal sealed class BackupTools(
             Compress = compress is BackupCompression.None ? "0" : compress.ToString().ToLowerInvariant(),
             Prune = prune,
         };
-        return new(plan, (run, cancellationToken) => BackUpAsync(handle, request, run, cancellationToken));
+        return new(pruning.Plan, (run, cancellationToken) =>
+            BackUpAsync(handle, request, pruning.BackupsToProtect, run, cancellationToken)
+        );
     }
 
     [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwelveHours)]
@@ -337,11 +340,12 @@ internal sealed class BackupTools(
     private async Task<NewBackupReport> BackUpAsync(
         GuestHandle handle,
         BackupRequest request,
+        IReadOnlyList<StorageVolume> backupsToProtect,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        await LastBackups.ProtectAsync(run.Plan, handle.Cluster, handle.Client, cancellationToken);
+        await LastBackups.ProtectAsync(backupsToProtect, handle.Cluster, handle.Client, cancellationToken);
         return await creator.CreateAsync(handle, request, run, cancellationToken);
     }
 

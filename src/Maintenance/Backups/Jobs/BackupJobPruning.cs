@@ -12,7 +12,7 @@ internal static class BackupJobPruning
 
     /// <summary>For a new or edited job.</summary>
     /// <exception cref="WrongStateException">The job would gain a guest or be enabled, and delete the history that another job keeps of it.</exception>
-    public static async Task<Plan> AddToChangeAsync(
+    public static async Task<PruningPlan> AddToChangeAsync(
         Plan plan,
         BackupJobChange change,
         LiveCluster cluster,
@@ -23,7 +23,7 @@ internal static class BackupJobPruning
         var (before, after, view) = (change.Before, change.After, cluster.Current.View);
         if (!after.Enabled)
         {
-            return plan;
+            return new(plan, []);
         }
 
         var pruner = after.ToPruner(change.JobId, view) with { Name = ThisJob };
@@ -48,7 +48,7 @@ internal static class BackupJobPruning
             }
         }
 
-        return PruningText.AddTo(plan, forecast, change.OnlyAddsGuests);
+        return new(PruningText.AddTo(plan, forecast, change.OnlyAddsGuests), [.. forecast.AtRisk]);
     }
 
     /// <summary>For a restored job, a storage's own retention, and guests that join the pool of a job.</summary>
@@ -85,6 +85,7 @@ internal static class BackupJobPruning
             where affected.Count > 0
             select predictor.PredictAsync(pruner with { Guests = affected }, cancellationToken)
         );
+        edit.BackupsToProtect.AddRange(forecasts.SelectMany(forecast => forecast.AtRisk));
         edit.Changes.AddRange(PruningText.ListRows(forecasts));
         edit.Warnings.AddRange(
             forecasts.SelectMany(f => PruningText.ListWarnings(f, isJoining: edit.Call.Kind is "pool"))

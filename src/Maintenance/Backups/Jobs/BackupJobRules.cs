@@ -63,8 +63,8 @@ internal sealed class BackupJobRules(BackupJobService service) : ISettingRules
         }
     }
 
-    public Task BeforeWriteAsync(SettingEdit edit, ToolRun run, CancellationToken cancellationToken) =>
-        LastBackups.ProtectAsync(run.Plan, edit.Cluster, edit.Client, cancellationToken);
+    public Task BeforeWriteAsync(SettingEdit edit, CancellationToken cancellationToken) =>
+        LastBackups.ProtectAsync(edit.BackupsToProtect, edit.Cluster, edit.Client, cancellationToken);
 
     public void Invalidate(SettingEdit edit) => service.Invalidate(edit.Cluster);
 

@@ -76,9 +76,11 @@ internal sealed class BackupJobRunTools(
         );
         var plan = PruningText.AddTo(BackupJobPlans.ForRun(settings, options, view), forecast);
         var guests = settings.SelectGuests(view);
-        return new(plan, (run, cancellationToken) =>
-            RunAsync(liveCluster, settings, options, guests, run, cancellationToken)
-        );
+        return new(plan, async (run, cancellationToken) =>
+        {
+            await LastBackups.ProtectAsync(forecast.AtRisk, liveCluster, client, cancellationToken);
+            await RunAsync(liveCluster, settings, options, guests, run, cancellationToken);
+        });
     }
 
     private static async Task ReadBackAsync(
@@ -135,7 +137,6 @@ internal sealed class BackupJobRunTools(
     )
     {
         var client = resolver.GetClient(liveCluster);
-        await LastBackups.ProtectAsync(run.Plan, liveCluster, client, cancellationToken);
         run.Expect("Backed up", "guest", guests.Select(guest => guest.DisplayName));
 
         // As in a scheduled run, all nodes start together, and a failure on one does not stop the others.

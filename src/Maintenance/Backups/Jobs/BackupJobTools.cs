@@ -9,6 +9,7 @@ using Jarvis.Operations.Planning;
 using Jarvis.Operations.ProxmoxSettings;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 
 namespace Jarvis.Maintenance.Backups;
@@ -147,13 +148,15 @@ internal sealed class BackupJobTools(
             enabled
         );
         var settings = edit.ApplyTo(BackupJobSettings.Empty, view);
-        var plan = await PlanChangeAsync(
+        var (plan, backupsToProtect) = await PlanChangeAsync(
             $"Create a backup job on {view.Key} that writes to {storage}.",
             new(null, BackupJobSettings.Empty, settings),
             liveCluster,
             cancellationToken
         );
-        return new(plan, (run, cancellationToken) => CreateAsync(liveCluster, settings, run, cancellationToken));
+        return new(plan, (run, cancellationToken) =>
+            CreateAsync(liveCluster, settings, backupsToProtect, run, cancellationToken)
+        );
     }
 
     [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, PlansManyGuests = true), ClusterWide]
@@ -206,7 +209,7 @@ internal sealed class BackupJobTools(
             comment,
             enabled
         );
-        var plan = await PlanChangeAsync(
+        var (plan, backupsToProtect) = await PlanChangeAsync(
             $"Change {before.Description} on {view.Key}.",
             new(job, before, BackupJobPlans.RequireEditable(job, before, edit.ApplyTo(before, view)))
             {
@@ -216,7 +219,7 @@ internal sealed class BackupJobTools(
             cancellationToken
         );
         return new(plan, (run, cancellationToken) =>
-            UpdateAsync(liveCluster, job, edit.ApplyTo, run, cancellationToken)
+            UpdateAsync(liveCluster, job, edit.ApplyTo, backupsToProtect, run, cancellationToken)
         );
     }
 
@@ -250,7 +253,7 @@ internal sealed class BackupJobTools(
         var before = await ReadJobAsync(client, job, cancellationToken);
         var added = guests.Select(guest => resolver.GetGuest(guest, cluster).Guest).ToList();
         var subject = added is [var only] ? only.DisplayName : $"{added.Count} guests";
-        var plan = await PlanChangeAsync(
+        var (plan, backupsToProtect) = await PlanChangeAsync(
             $"Add {subject} to {before.Description}.",
             new(job, before, BackupJobPlans.RequireEditable(job, before, BackupJobEdit.AddGuests(before, added)))
             {
@@ -269,6 +272,7 @@ internal sealed class BackupJobTools(
                 liveCluster,
                 job,
                 (current, _) => BackupJobEdit.AddGuests(current, added),
+                backupsToProtect,
                 run,
                 cancellationToken
             )
@@ -301,6 +305,7 @@ internal sealed class BackupJobTools(
     private async Task<BackupJobChangeReport> CreateAsync(
         LiveCluster liveCluster,
         BackupJobSettings settings,
+        IReadOnlyList<StorageVolume> backupsToProtect,
         ToolRun run,
         CancellationToken cancellationToken
     )
@@ -311,7 +316,7 @@ internal sealed class BackupJobTools(
             .With("notes-template", "{{guestname}}")
             .GetUpdate(BackupJobSettings.Empty);
         var call = SettingCall.ForTool(SettingObject.Post, BackupJobSettings.ObjectKind, id, values);
-        await writer.WriteAsync(call, liveCluster, run, cancellationToken);
+        await writer.WriteAsync(call, liveCluster, backupsToProtect, run, cancellationToken);
         return new(liveCluster.Key, id)
         {
             Undo = UndoCall.ForNewObject(liveCluster, $"/cluster/backup/{id}", run.Caller),
@@ -329,7 +334,7 @@ internal sealed class BackupJobTools(
         new() { Effect = Effect.Changes, Warnings = [BackupJobPlans.Interrupts] };
 
     /// <summary>Proxmox checks the job's old storage as well as its new one.</summary>
-    private async Task<Plan> PlanChangeAsync(
+    private async Task<PruningPlan> PlanChangeAsync(
         string summary,
         BackupJobChange change,
         LiveCluster cluster,
@@ -354,13 +359,13 @@ internal sealed class BackupJobTools(
         ];
         await privileges.RequireAsync(cluster, new("update_backup_job", requirements), cancellationToken);
         var client = resolver.GetClient(cluster);
-        plan = await BackupJobPruning.AddToChangeAsync(plan, change, cluster, client, cancellationToken);
+        var pruning = await BackupJobPruning.AddToChangeAsync(plan, change, cluster, client, cancellationToken);
         var loops = await WarnOfOwnStorageAsync(before, after, cluster, cancellationToken);
-        plan = plan with { WarningDetails = [.. plan.WarningDetails, .. loops] };
+        plan = pruning.Plan with { WarningDetails = [.. pruning.Plan.WarningDetails, .. loops] };
         var hasNewRuns = after["schedule"] != before["schedule"] || (after.Enabled && !before.Enabled);
         if (!hasNewRuns)
         {
-            return plan;
+            return pruning with { Plan = plan };
         }
 
         var timing = await NodeSchedule.DescribeAsync(
@@ -371,7 +376,7 @@ internal sealed class BackupJobTools(
             time.GetUtcNow(),
             cancellationToken
         );
-        return plan with { Changes = [.. plan.Changes, .. timing] };
+        return pruning with { Plan = plan with { Changes = [.. plan.Changes, .. timing] } };
     }
 
     /// <summary>Warns of each guest that the job starts to back up to a storage which that guest provides.</summary>
@@ -407,6 +412,7 @@ internal sealed class BackupJobTools(
         LiveCluster liveCluster,
         string job,
         Func<BackupJobSettings, ClusterView, BackupJobSettings> apply,
+        IReadOnlyList<StorageVolume> backupsToProtect,
         ToolRun run,
         CancellationToken cancellationToken
     )
@@ -420,7 +426,7 @@ internal sealed class BackupJobTools(
             var after = apply(before, liveCluster.Current.View);
             var values = after.GetUpdate(before);
             var call = SettingCall.ForTool(SettingObject.Put, BackupJobSettings.ObjectKind, job, values);
-            await writer.WriteAsync(call, liveCluster, run, cancellationToken);
+            await writer.WriteAsync(call, liveCluster, backupsToProtect, run, cancellationToken);
             return new(liveCluster.Key, job) { Undo = BackupJobUndo.Create(liveCluster, job, before, after) };
         }
     }

@@ -5,45 +5,46 @@ using Jarvis.Safety;
 
 namespace Jarvis.Maintenance.Backups;
 
+/// <summary>The plan of a change that prunes, and the backups that it protects first.</summary>
+internal sealed record PruningPlan(Plan Plan, IReadOnlyList<StorageVolume> BackupsToProtect);
+
 /// <summary>Protects the last backup of a guest whose VMID another guest has now, before that one's pruning deletes it.</summary>
 internal static class LastBackups
 {
-    private const string Protected = "protected";
-
     public static Change DescribeProtection(StorageVolume backup) =>
-        new(backup.VolId, "not protected", Protected) { Vmid = backup.VmId };
+        new(backup.VolId, "not protected", "protected") { Vmid = backup.VmId };
 
-    /// <summary>Protects the backups that the plan lists. Call it before the change that prunes.</summary>
+    /// <summary>Call it before the change that prunes.</summary>
     /// <exception cref="TaskFailedException">A backup could not be protected.</exception>
     public static async Task ProtectAsync(
-        Plan? plan,
+        IEnumerable<StorageVolume> backups,
         LiveCluster cluster,
         ProxmoxClient client,
         CancellationToken cancellationToken
     )
     {
-        foreach (var row in plan?.Changes.Where(row => row is { After: Protected, Vmid: not null }) ?? [])
+        foreach (var backup in backups.DistinctBy(backup => backup.VolId))
         {
-            var name = row.What.Split(':')[0];
-            var home = cluster.Current.Guest(row.Vmid!.Value)?.Node;
+            var name = backup.VolId.Split(':')[0];
+            var home = backup.VmId is { } vmid ? cluster.Current.Guest(vmid)?.Node : null;
             var storage = cluster.Current.View.Storages.FirstOrDefault(s =>
                 s.Name == name && s.Status is StorageStatus.Available && (s.Node ?? home) == home
             );
             try
             {
-                var node = storage?.QueryNode ?? throw CreateFailure(row, $"{name} is not available");
-                await client.SetBackupProtectionAsync(node, name, row.What, true, cancellationToken);
+                var node = storage?.QueryNode ?? throw CreateFailure(backup, $"{name} is not available");
+                await client.SetBackupProtectionAsync(node, name, backup.VolId, true, cancellationToken);
             }
             catch (ProxmoxException e) when (e.Kind is not ProxmoxFailure.Forbidden)
             {
-                throw CreateFailure(row, e.Reason ?? e.Message);
+                throw CreateFailure(backup, e.Reason ?? e.Message);
             }
         }
     }
 
-    private static TaskFailedException CreateFailure(Change row, string reason) =>
+    private static TaskFailedException CreateFailure(StorageVolume backup, string reason) =>
         new(
-            $"Cannot protect {row.What}, the last backup of an earlier guest with this ID: {reason.TrimEnd('.')}. "
+            $"Cannot protect {backup.VolId}, the last backup of an earlier guest with this ID: {reason.TrimEnd('.')}. "
                 + "Nothing was pruned. Protect it in Proxmox, or delete that guest's backups."
         );
 }
