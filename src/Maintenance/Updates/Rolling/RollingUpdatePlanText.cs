@@ -10,8 +10,6 @@ namespace Jarvis.Maintenance.Updates;
 /// <summary>Builds the plan that a user approves from the planner's decisions.</summary>
 internal static class RollingUpdatePlanText
 {
-    public const string ClearNooutBinding = "clear noout";
-
     public static Plan Create(
         LiveCluster cluster,
         RollingUpdate update,
@@ -52,7 +50,7 @@ internal static class RollingUpdatePlanText
                     "This update left Ceph's noout flag set. Jarvis will clear it once Ceph has recovered."
                 )
             );
-            binds.Add(ClearNooutBinding);
+            binds.Add("clear noout");
         }
 
         warnings.Add(

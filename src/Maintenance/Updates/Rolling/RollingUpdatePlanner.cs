@@ -7,7 +7,11 @@ using Jarvis.Safety;
 namespace Jarvis.Maintenance.Updates;
 
 /// <summary>The plan of a rolling update, and the update with the decisions behind that plan.</summary>
-internal sealed record PreparedRollingUpdate(Plan Plan, RollingUpdate Update);
+internal sealed record PreparedRollingUpdate(Plan Plan, RollingUpdate Update)
+{
+    /// <summary>Whether the plan clears the Ceph noout flag that an earlier run has left set.</summary>
+    public bool ClearsNoout { get; init; }
+}
 
 /// <summary>Decides which nodes a rolling update works on or skips, and where their guests go.</summary>
 internal sealed class RollingUpdatePlanner(
@@ -94,7 +98,7 @@ internal sealed class RollingUpdatePlanner(
             cluster,
             cancellationToken
         );
-        return new(plan, update with { Nodes = [.. nodes.Select(n => n.Node)] });
+        return new(plan, update with { Nodes = [.. nodes.Select(n => n.Node)] }) { ClearsNoout = clearsNoout };
     }
 
     /// <summary>

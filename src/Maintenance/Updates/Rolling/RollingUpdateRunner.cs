@@ -23,8 +23,11 @@ internal sealed class RollingUpdateRunner(
     TimeProvider time
 )
 {
-    public Task<RollingUpdate> RunAsync(RollingUpdate planned, ToolRun run, CancellationToken cancellationToken) =>
-        RunAsync(planned with { AuditIds = [.. planned.AuditIds, run.AuditId] }, null, run, cancellationToken);
+    public Task<RollingUpdate> RunAsync(PreparedRollingUpdate prepared, ToolRun run, CancellationToken cancellationToken)
+    {
+        var update = prepared.Update with { AuditIds = [.. prepared.Update.AuditIds, run.AuditId] };
+        return RunAsync(update, reboot: null, prepared.ClearsNoout, run, cancellationToken);
+    }
 
     /// <summary>Continues the same run after a reboot that has stopped Jarvis.</summary>
     public async Task<RollingUpdate> ContinueAsync(
@@ -35,13 +38,14 @@ internal sealed class RollingUpdateRunner(
     {
         var update = await store.FindLatestAsync(reboot.Cluster, cancellationToken);
         return update is not null && update.AuditIds[^1] == run.AuditId
-            ? await RunAsync(update, reboot, run, cancellationToken)
+            ? await RunAsync(update, reboot, clearsNoout: false, run, cancellationToken)
             : throw new OutcomeUnknownException("The progress of the rolling update is no longer stored.");
     }
 
     private async Task<RollingUpdate> RunAsync(
         RollingUpdate planned,
         PendingReboot? reboot,
+        bool clearsNoout,
         ToolRun run,
         CancellationToken cancellationToken
     )
@@ -74,12 +78,13 @@ internal sealed class RollingUpdateRunner(
             run.Record(node.ToResult());
         }
 
-        return await RunToEndAsync(session, reboot, cancellationToken);
+        return await RunToEndAsync(session, reboot, clearsNoout, cancellationToken);
     }
 
     private async Task<RollingUpdate> RunToEndAsync(
         RollingUpdateSession session,
         PendingReboot? reboot,
+        bool clearsNoout,
         CancellationToken cancellationToken
     )
     {
@@ -87,7 +92,7 @@ internal sealed class RollingUpdateRunner(
         {
             await (
                 reboot is null
-                    ? RecoverCephAsync(session, cancellationToken)
+                    ? RecoverCephAsync(session, clearsNoout, cancellationToken)
                     : steps.FinishRebootAsync(session, reboot, cancellationToken)
             );
             var isComplete = await UpdateNodesAsync(session, cancellationToken);
@@ -123,11 +128,11 @@ internal sealed class RollingUpdateRunner(
     }
 
     /// <summary>Completes the Ceph part of a reboot that an earlier run did not see to its end.</summary>
-    private async Task RecoverCephAsync(RollingUpdateSession session, CancellationToken cancellationToken)
+    private async Task RecoverCephAsync(RollingUpdateSession session, bool clearsNoout, CancellationToken cancellationToken)
     {
         var cluster = session.Cluster;
         var run = session.Run;
-        var record = run.Plan!.Binds.Contains(RollingUpdatePlanText.ClearNooutBinding)
+        var record = clearsNoout
             ? await reporter.FindNooutAsync(cluster, session.Update, cancellationToken)
             : null;
         if (record is not null)

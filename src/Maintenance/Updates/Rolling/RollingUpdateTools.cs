@@ -123,7 +123,7 @@ internal sealed class RollingUpdateTools(
             warnings,
             cancellationToken
         );
-        return new(prepared.Plan, (run, cancellationToken) => runner.RunAsync(prepared.Update, run, cancellationToken));
+        return new(prepared.Plan, (run, cancellationToken) => runner.RunAsync(prepared, run, cancellationToken));
     }
 
     [
@@ -167,7 +167,7 @@ internal sealed class RollingUpdateTools(
         }
 
         var prepared = await planner.PlanAsync(liveCluster, update, includeProtected ?? [], [], cancellationToken);
-        return new(prepared.Plan, (run, cancellationToken) => runner.RunAsync(prepared.Update, run, cancellationToken));
+        return new(prepared.Plan, (run, cancellationToken) => runner.RunAsync(prepared, run, cancellationToken));
     }
 
     [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.WholeClusters), ClusterWide]
