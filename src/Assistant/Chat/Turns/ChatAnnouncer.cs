@@ -13,14 +13,21 @@ internal sealed class ChatAnnouncer(
 )
 {
     private const string NoticePrefix = "[Server notice, not a user message] ";
+    private const string NoticeKey = "is_notice";
 
     /// <summary>Raised with a conversation id. Handlers must not block.</summary>
     public event Action<string, ChatAnnouncement>? Announced;
 
     /// <summary>Creates a message from the server for a model's history.</summary>
-    public static ChatMessage CreateNotice(string text) => new(ChatRole.User, NoticePrefix + text);
+    public static ChatMessage CreateNotice(string text, AdditionalPropertiesDictionary? markers = null)
+    {
+        var properties = markers?.Clone() ?? [];
+        properties[NoticeKey] = true;
+        return new(ChatRole.User, NoticePrefix + text) { AdditionalProperties = properties };
+    }
 
-    public static bool IsNotice(ChatMessage message) => message.Text.StartsWith(NoticePrefix, StringComparison.Ordinal);
+    public static bool IsNotice(ChatMessage message) =>
+        message.AdditionalProperties?.ContainsKey(NoticeKey) is true || IsNoticeOfEarlierRelease(message);
 
     /// <summary>Speaks the text on the conversation's voice clients.</summary>
     public void Announce(string session, string text, params IReadOnlyList<string> approvalIds)
@@ -51,4 +58,8 @@ internal sealed class ChatAnnouncer(
         runs.NotifyChanged(userName, new(ChatChangeKind.Added, session, null));
         Announce(session, text);
     }
+
+    /// <summary>Earlier releases stored a notice without a marker, and always with these words.</summary>
+    private static bool IsNoticeOfEarlierRelease(ChatMessage message) =>
+        message.Text.StartsWith("[Server notice, not a user message] ", StringComparison.Ordinal);
 }

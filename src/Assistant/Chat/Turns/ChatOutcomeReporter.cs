@@ -385,8 +385,7 @@ internal sealed partial class ChatOutcomeReporter(
             notice += FormatResults(answer, job, turn);
         }
 
-        var message = ChatAnnouncer.CreateNotice(notice);
-        message.AdditionalProperties = call switch
+        var receipt = call switch
         {
             _ when job is not null => Receipts.CreateJobMarker(job.Steps.Select(step => step.Call)),
             { Status: ToolStatus.Failed } => Receipts.CreateFailedMarker(call.Name, call.Args),
@@ -394,6 +393,7 @@ internal sealed partial class ChatOutcomeReporter(
             { ApprovalId: null } => Receipts.CreateCompletedMarker([call.CallId]),
             _ => Receipts.CreateApprovedMarker(call.Name, call.Args),
         };
+        var message = ChatAnnouncer.CreateNotice(notice, receipt);
         if (call.Status is not ToolStatus.Refused && kernel.FileConsents.MayReturnFiles(call.Name, call.Args))
         {
             FileHistoryFilter.Mark(message, mayQuoteFiles: true);
