@@ -16753,6 +16753,8 @@ export interface components {
             readonly share: null | number;
             /** @description Whether the text says how much is done, such as "2 of 3", so that a percentage would add nothing. */
             readonly hasAmount?: boolean;
+            /** @description The text without its label, such as "Step 2 of 3." Absent if the text has no label. */
+            readonly unlabeledText?: null | string;
             readonly step?: null | components["schemas"]["RunStep"];
         };
         readonly RunResult: Hubs.RunResult;

@@ -254,12 +254,7 @@ internal static class ToolsApi
         SafetyKernel kernel
     ) =>
         progress is not null && caller is Caller.ApiKey && kernel.Invoker.MayHoldOutsideText(auditId)
-            ? progress with
-            {
-                Text = "Running",
-                HasAmount = false,
-                Step = null,
-            }
+            ? new("Running", progress.Share)
             : progress;
 
     // Output that an API key fetches later taints the key just as if it had waited for the result.

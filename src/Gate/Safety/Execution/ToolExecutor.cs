@@ -578,9 +578,16 @@ internal sealed class ToolExecutor(KernelContext context)
 
     private void ReportProgress(ActiveRun activeRun, Turn turn, RunProgress progress)
     {
-        var text = PlainText.Joined(context.Rules.Output.Clean(progress.Text), 300);
-        activeRun.Progress = progress with { Text = text, Step = progress.Step?.IfEqualTo(text) };
+        var text = Clean(progress.Text);
+        activeRun.Progress = progress with
+        {
+            Text = text,
+            UnlabeledText = progress.UnlabeledText is { } unlabeled ? Clean(unlabeled) : null,
+            Step = progress.Step?.IfEqualTo(text),
+        };
         turn.Progress?.Invoke(activeRun.Progress.Text, progress.Share);
+
+        string Clean(string value) => PlainText.Joined(context.Rules.Output.Clean(value), 300);
     }
 
     private static ToolOutcome AddFixCommands(ToolOutcome outcome, ToolRun run)

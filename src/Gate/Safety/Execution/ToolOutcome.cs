@@ -98,6 +98,10 @@ public sealed record RunProgress(string Text, double? Share)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasAmount { get; init; }
 
+    /// <summary>The text without its label, such as "Step 2 of 3." Absent if the text has no label.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? UnlabeledText { get; init; }
+
     /// <summary>The parts of the text, if it is about one step.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RunStep? Step { get; init; }

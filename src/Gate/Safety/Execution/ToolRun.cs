@@ -239,6 +239,7 @@ public sealed class ToolRun
             {
                 Text = $"{Step} {progress.Text}".Trim(),
                 HasAmount = progress.HasAmount || Step.Length > 0,
+                UnlabeledText = Step.Length > 0 ? progress.Text.Trim() : null,
             }
         );
 }

@@ -23,7 +23,11 @@ internal sealed class RollingUpdateRunner(
     TimeProvider time
 )
 {
-    public Task<RollingUpdate> RunAsync(PreparedRollingUpdate prepared, ToolRun run, CancellationToken cancellationToken)
+    public Task<RollingUpdate> RunAsync(
+        PreparedRollingUpdate prepared,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
     {
         var update = prepared.Update with { AuditIds = [.. prepared.Update.AuditIds, run.AuditId] };
         return RunAsync(update, reboot: null, prepared.ClearsNoout, run, cancellationToken);
@@ -128,13 +132,15 @@ internal sealed class RollingUpdateRunner(
     }
 
     /// <summary>Completes the Ceph part of a reboot that an earlier run did not see to its end.</summary>
-    private async Task RecoverCephAsync(RollingUpdateSession session, bool clearsNoout, CancellationToken cancellationToken)
+    private async Task RecoverCephAsync(
+        RollingUpdateSession session,
+        bool clearsNoout,
+        CancellationToken cancellationToken
+    )
     {
         var cluster = session.Cluster;
         var run = session.Run;
-        var record = clearsNoout
-            ? await reporter.FindNooutAsync(cluster, session.Update, cancellationToken)
-            : null;
+        var record = clearsNoout ? await reporter.FindNooutAsync(cluster, session.Update, cancellationToken) : null;
         if (record is not null)
         {
             await ceph.WaitUntilCleanAsync(cluster, record.Node, run, cancellationToken);

@@ -100,10 +100,10 @@ public sealed class JobReportTests
         var run = await rig.ApproveAsync(Tool, Job(("backup_guest", new { guest = 103, storage = "nfs" }), MoreCores));
         await WaitForStepAsync(rig, run, "running", "pending");
         var listed = Assert.Single((await rig.Cluster.RequestAsync("/api/tools/runs")).EnumerateArray());
-        Assert.StartsWith(
-            "Step 1 of 2.",
-            listed.GetProperty("progress").GetProperty("text").GetString(),
-            StringComparison.Ordinal
+        var progress = listed.GetProperty("progress");
+        Assert.Equal(
+            $"Step 1 of 2. {progress.GetProperty("unlabeledText").GetString()}".TrimEnd(),
+            progress.GetProperty("text").GetString()
         );
 
         await rig.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", ("cores", "4"));

@@ -106,7 +106,10 @@ it('shows the progress of a running job, which can only be cancelled', async () 
     {
       'GET /api/tools/runs/j1': {
         status: 200,
-        body: { outcome: 'running', progress: { text: 'Step 2 of 3. Booting', share: 0.5 } },
+        body: {
+          outcome: 'running',
+          progress: { text: 'Step 2 of 3. Booting', unlabeledText: 'Booting', share: 0.5 },
+        },
       },
       'POST /api/tools/runs/j1/cancel': { status: 202, body: {} },
     },

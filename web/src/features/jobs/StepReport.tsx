@@ -33,8 +33,9 @@ export function StepReport({ step, job }: Props) {
 }
 
 function Progress({ jobId }: { readonly jobId: string }) {
+  const progress = useRunStatus(jobId).data?.progress
   // The list already shows which step runs.
-  const text = useRunStatus(jobId).data?.progress?.text.replace(/^Step \d+ of \d+\.\s*/, '')
+  const text = progress?.unlabeledText ?? progress?.text
   return text && <p className="plan-text dim">{text}</p>
 }
 
