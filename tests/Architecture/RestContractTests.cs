@@ -24,7 +24,7 @@ public sealed class RestContractTests(ApiDocumentFixture fixture)
         Assert.Equal("integer", Schemas["SignInResponse"]!["properties"]!["expiresIn"]!["type"]!.GetValue<string>());
         Assert.Equal(
             ["device", "viewer", "operator", "admin"],
-            Schemas["Role"]!["enum"]!.AsArray().GetValues<string>()
+            Schemas["AccountRole"]!["enum"]!.AsArray().GetValues<string>()
         );
         Assert.All(_document["paths"]!.AsObject(), path =>
             Assert.StartsWith("/api/", path.Key, StringComparison.Ordinal)

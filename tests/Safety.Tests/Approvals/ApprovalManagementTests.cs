@@ -165,7 +165,7 @@ public sealed class ApprovalManagementTests : IDisposable
         var denied = Assert.IsType<ToolOutcome.Refused>(await _rig.Deny(second, "the token=abcdef123456 is in it"));
         Assert.True(denied.Denied);
         Assert.Equal(
-            ("DENIED", Tier.Red, second.Id, """{"reason":"the token=[redacted] is in it"}"""),
+            ("DENIED", Tier.Red, second.Id, """{"reason":"the token=[redacted] is in it","withdrawn":false}"""),
             (
                 GetAuditRow(denied).Verdict,
                 GetAuditRow(denied).Tier,
