@@ -1,3 +1,4 @@
+using Jarvis.Integrations.Hosts;
 using Jarvis.Maintenance.Watchers;
 using Jarvis.Monitoring.Problems;
 using Microsoft.Extensions.DependencyInjection;
@@ -42,8 +43,10 @@ public sealed class StandbySetupTests
         );
         var builder = StandbySetup.CreateBuilder([new("Data:Folder", folder.Path)], pairing);
 
+        // Without the SSH services, the journal reader uses only the API.
         Assert.DoesNotContain(builder.Services, service =>
-            Array.Exists(ExcludedNamespaces, name =>
+            service.ServiceType != typeof(JournalReader)
+            && Array.Exists(ExcludedNamespaces, name =>
                 $"{service.ServiceType.Namespace}.".StartsWith($"{name}.", StringComparison.Ordinal)
             )
         );

@@ -57,13 +57,12 @@ public sealed class BusyBackupCheckTests
         await RunAsBurstAsync(lab, () => EvaluateAsync(lab, check));
         var fault = await lab.FaultAsync("backup-fail", "103");
         var failed = await BackUpAsync(lab);
+        await RunAsBurstAsync(lab, () =>
+            lab.Get<BackupTaskHistory>().RefreshAsync(lab.Cluster, CheckHarness.Cancellation)
+        );
         await lab.Simulator.RemoveFaultAsync(fault, CheckHarness.Cancellation);
         await BackUpAsync(lab);
 
-        // Only the cached log of the failure can be read without the budget.
-        await RunAsBurstAsync(lab, () =>
-            lab.Get<BackupDataReader>().GetBackupLogAsync(lab.Cluster, failed, CheckHarness.Cancellation)
-        );
         var conditions = await EvaluateWithoutBudgetAsync(lab, check);
 
         var known = Assert.Single(lab.Get<BackupTaskHistory>().GetRuns(lab.Cluster), run => run.Vmid is 103);
