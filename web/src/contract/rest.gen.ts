@@ -3189,7 +3189,7 @@ export interface paths {
                         readonly [name: string]: unknown;
                     };
                     content: {
-                        readonly "application/json": components["schemas"]["GuestConfig"];
+                        readonly "application/json": components["schemas"]["GuestConfigView"];
                     };
                 };
             };
@@ -12298,6 +12298,11 @@ export interface components {
             readonly tags?: readonly string[];
         };
         readonly AccessView: Hubs.AccessView;
+        /**
+         * @description The role of an account. Each role includes the roles before it. A device can only use the voice assistant.
+         * @enum {string}
+         */
+        readonly AccountRole: "device" | "viewer" | "operator" | "admin";
         /** @description The reason is shown with the problem. */
         readonly AcknowledgeRequest: {
             readonly reason?: null | string;
@@ -12514,7 +12519,7 @@ export interface components {
             readonly id: string;
             readonly name: string;
             readonly owner: string;
-            readonly role: components["schemas"]["Role"];
+            readonly role: components["schemas"]["AccountRole"];
             readonly ceiling: components["schemas"]["Tier"];
             readonly grants: readonly components["schemas"]["Grant"][];
             /** Format: date-time */
@@ -13521,7 +13526,7 @@ export interface components {
         /** @description The account and session of the current request. */
         readonly CurrentUserResponse: {
             readonly user: string;
-            readonly role: components["schemas"]["Role"];
+            readonly role: components["schemas"]["AccountRole"];
             /** Format: uuid */
             readonly session: string;
             /** Format: date-time */
@@ -14065,7 +14070,7 @@ export interface components {
         /** @enum {string} */
         readonly GuestChangeState: "running" | "verified" | "notVerified" | "unchanged" | "restored" | "failed" | "interrupted";
         /** @description A guest's configuration with Proxmox's keys, sorted by key. Secrets are masked. */
-        readonly GuestConfig: {
+        readonly GuestConfigView: {
             readonly entries: readonly components["schemas"]["ConfigEntry"][];
         };
         /** @description A guest with its tasks. */
@@ -14637,6 +14642,8 @@ export interface components {
             readonly approval: null | string;
             /** @description The reason why no fix is running. The monitor rechecks it periodically. */
             readonly blocked: null | string;
+            /** @description The parts of string? Incident.Blocked, if it contains advice. */
+            readonly blockedParts?: null | readonly components["schemas"]["ReasonPart"][];
             readonly escalationReason?: null | components["schemas"]["EscalationReason"];
             readonly attempts: readonly components["schemas"]["RemediationAttempt"][];
             /** @description The ID of the problem. By default, the primary alert has begun it. */
@@ -15553,7 +15560,7 @@ export interface components {
         /** @description The permissions that a user gives to an app. */
         readonly OAuthConsentRequest: {
             /** @description Viewer or operator, and not above the user's role. */
-            readonly role: components["schemas"]["Role"];
+            readonly role: components["schemas"]["AccountRole"];
             /** @description The highest tier that the app can run without approval: green or yellow. */
             readonly ceiling: components["schemas"]["Tier"];
             readonly scope?: null | components["schemas"]["AccessScopeInput"];
@@ -15584,7 +15591,7 @@ export interface components {
             readonly clientName: string;
             readonly redirectHost: string;
             readonly owner: string;
-            readonly role: components["schemas"]["Role"];
+            readonly role: components["schemas"]["AccountRole"];
             readonly ceiling: components["schemas"]["Tier"];
             readonly scope: null | components["schemas"]["AccessScope"];
             /** Format: date-time */
@@ -16470,6 +16477,16 @@ export interface components {
          * @enum {string}
          */
         readonly ReadBackKind: "readBack" | "noReadBack" | "changesNothing";
+        /** @description One or more sentences of the reason why no fix is running. */
+        readonly ReasonPart: {
+            /** @description The sentences. */
+            readonly text: string;
+            /**
+             * @description Whether they say what to do, so that a text with advice of its own can leave them out.
+             * @default false
+             */
+            readonly isAdvice?: boolean;
+        };
         /** @description A risk that a health check has found. Unlike an alert, it does not mean that something is broken. */
         readonly Recommendation: {
             /** @description A unique ID of 1 to 64 characters that is never reused. */
@@ -16671,11 +16688,6 @@ export interface components {
         readonly ResultSection: Hubs.ResultSection;
         readonly ResultSectionKind: Hubs.ResultSectionKind;
         readonly ResultView: Hubs.ResultView;
-        /**
-         * @description The role of an account. Each role includes the roles before it. A device can only use the voice assistant.
-         * @enum {string}
-         */
-        readonly Role: "device" | "viewer" | "operator" | "admin";
         /** @description The progress of a rolling update. It is saved before every step, so that another run can continue it. */
         readonly RollingUpdate: {
             /** Format: uuid */
@@ -17083,14 +17095,14 @@ export interface components {
             readonly score: number;
         };
         readonly SecondFactorPolicyRequest: {
-            readonly requiredRoles: readonly components["schemas"]["Role"][];
+            readonly requiredRoles: readonly components["schemas"]["AccountRole"][];
             readonly operatorPasskeyApproval: boolean;
             readonly password: string;
         };
         /** @description The second-factor rules. */
         readonly SecondFactorPolicyView: {
             /** @description The roles that must have a second factor. */
-            readonly requiredRoles: readonly components["schemas"]["Role"][];
+            readonly requiredRoles: readonly components["schemas"]["AccountRole"][];
             /** @description Whether operators can approve ORANGE calls with a passkey. */
             readonly operatorPasskeyApproval: boolean;
             /** @description The accounts that have a second factor. */
@@ -17605,7 +17617,7 @@ export interface components {
              */
             readonly expiresIn: number;
             /** @description The account's role. */
-            readonly role: components["schemas"]["Role"];
+            readonly role: components["schemas"]["AccountRole"];
             /** @description The account name. */
             readonly user: string;
             /** @description True for an emergency sign-in while the database is unavailable. The session ends when the server stops. */
@@ -18259,7 +18271,7 @@ export interface components {
             readonly schema: components["schemas"]["JsonElement"];
             readonly readBack: null | components["schemas"]["ReadBackDeclaration"];
             /** @description The lowest role that can call the tool. */
-            readonly minRole: components["schemas"]["Role"];
+            readonly minRole: components["schemas"]["AccountRole"];
             /** @description Whether only a signed-in user can request the tool, and no schedule or API key. */
             readonly userOnly: boolean;
             /** @description False if the tool needs Home Assistant, cameras or SSH, and that is not set up. */
@@ -18648,7 +18660,7 @@ export interface components {
             /** @description The lowercase account name. */
             readonly name: string;
             /** @description The account's role. */
-            readonly role: components["schemas"]["Role"];
+            readonly role: components["schemas"]["AccountRole"];
             /**
              * Format: date-time
              * @description When the account was created.
@@ -19174,6 +19186,7 @@ export type AcceptKeyRequest = components['schemas']['AcceptKeyRequest'];
 export type AccessScope = components['schemas']['AccessScope'];
 export type AccessScopeInput = components['schemas']['AccessScopeInput'];
 export type AccessView = components['schemas']['AccessView'];
+export type AccountRole = components['schemas']['AccountRole'];
 export type AcknowledgeRequest = components['schemas']['AcknowledgeRequest'];
 export type ActivityEvent = components['schemas']['ActivityEvent'];
 export type ActivityPage = components['schemas']['ActivityPage'];
@@ -19351,7 +19364,7 @@ export type GuestChangeDetails = components['schemas']['GuestChangeDetails'];
 export type GuestChangeList = components['schemas']['GuestChangeList'];
 export type GuestChangeStage = components['schemas']['GuestChangeStage'];
 export type GuestChangeState = components['schemas']['GuestChangeState'];
-export type GuestConfig = components['schemas']['GuestConfig'];
+export type GuestConfigView = components['schemas']['GuestConfigView'];
 export type GuestDetail = components['schemas']['GuestDetail'];
 export type GuestFileSystemUsage = components['schemas']['GuestFileSystemUsage'];
 export type GuestHaChoices = components['schemas']['GuestHaChoices'];
@@ -19566,6 +19579,7 @@ export type ProvisioningChoices = components['schemas']['ProvisioningChoices'];
 export type ProxmoxLink = components['schemas']['ProxmoxLink'];
 export type ReadBackDeclaration = components['schemas']['ReadBackDeclaration'];
 export type ReadBackKind = components['schemas']['ReadBackKind'];
+export type ReasonPart = components['schemas']['ReasonPart'];
 export type Recommendation = components['schemas']['Recommendation'];
 export type RecommendationDecision = components['schemas']['RecommendationDecision'];
 export type RecommendationPage = components['schemas']['RecommendationPage'];
@@ -19595,7 +19609,6 @@ export type ResultRow = components['schemas']['ResultRow'];
 export type ResultSection = components['schemas']['ResultSection'];
 export type ResultSectionKind = components['schemas']['ResultSectionKind'];
 export type ResultView = components['schemas']['ResultView'];
-export type Role = components['schemas']['Role'];
 export type RollingUpdate = components['schemas']['RollingUpdate'];
 export type RollingUpdateChoices = components['schemas']['RollingUpdateChoices'];
 export type RollingUpdateList = components['schemas']['RollingUpdateList'];
