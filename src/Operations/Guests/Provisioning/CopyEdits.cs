@@ -9,9 +9,15 @@ internal sealed record CopyEdits
     /// <summary>Set for a backup whose configuration could not be read, so that its interfaces are unknown.</summary>
     public bool DisconnectsAll { get; init; }
 
+    /// <summary>The static addresses that those interfaces have from the source.</summary>
+    public IReadOnlyList<string> SourceAddresses { get; init; } = [];
+
     public bool StopsOnBoot { get; init; }
 
     public bool RemovesTags { get; init; }
+
+    /// <summary>Null if they are unknown.</summary>
+    public IReadOnlyList<string>? SourceTags { get; init; }
 
     public bool GetsNewMacAddresses { get; init; }
 

@@ -30,12 +30,15 @@ internal static class GuestCopies
         var networks = GuestNic
             .From(config?.Settings)
             .FindAll(network => network.IsConnected && (isVm || keepsMacAddresses || !network.IsAutomatic));
+        var addresses = networks.SelectMany(network => network.Addresses).Select(address => $"{address}").ToList();
         var edits = new CopyEdits
         {
             Disconnected = networks.ConvertAll(network => network.Key),
             DisconnectsAll = config is null,
+            SourceAddresses = addresses,
             StopsOnBoot = config?.OnBoot is not false,
             RemovesTags = config?.Tags is not [],
+            SourceTags = config?.Tags,
         };
         List<Change> changes = edits.DisconnectsAll
             ? [Disconnect("Network")]
@@ -50,7 +53,6 @@ internal static class GuestCopies
             changes.Add(new("Tags", config is null ? null : PlanText.FormatList(config.Tags), "none"));
         }
 
-        var addresses = networks.SelectMany(network => network.Addresses).Select(address => $"{address}").ToList();
         var shared = addresses.Count == 0 ? "the address" : $"the IP address {PlanText.FormatList(addresses)}";
         var warning = PlanWarning.Downtime(
             $"The copy will be disconnected from the network, so that it cannot take {shared} of {original}. "
@@ -69,7 +71,11 @@ internal static class GuestCopies
             .DistinctBy(item => item.Wanted.Device)
             .ToList();
         var others = conflicts.Items.Where(item => !taken.Exists(each => each.Wanted.Device == item.Wanted.Device));
-        var edits = new CopyEdits { Disconnected = taken.ConvertAll(item => item.Wanted.Device) };
+        var edits = new CopyEdits
+        {
+            Disconnected = taken.ConvertAll(item => item.Wanted.Device),
+            SourceAddresses = [.. conflicts.Items.Where(item => !item.Wanted.IsMac).Select(item => item.Wanted.Address)],
+        };
         return new(
             edits,
             [.. edits.Disconnected.Select(Disconnect)],
@@ -191,6 +197,27 @@ internal static class GuestCopies
         }
 
         return requests;
+    }
+
+    /// <summary>Leaves out the edits that would undo a change that a user has made since the copy's task.</summary>
+    /// <param name="edits">The edits of the plan.</param>
+    /// <param name="config">The copy's current configuration.</param>
+    /// <param name="isRestored">Whether its request had the settings of <see cref="AddRestoreSettings"/>.</param>
+    public static CopyEdits KeepUserChanges(CopyEdits edits, GuestConfig config, bool isRestored)
+    {
+        var changedByUser =
+            from network in GuestNic.From(config.Settings)
+            where network.IsConnected && (isRestored || HasOwnAddress(network))
+            select network.Key;
+        return edits with
+        {
+            Disconnected = [.. edits.Disconnected.Except(changedByUser)],
+            StopsOnBoot = edits.StopsOnBoot && !isRestored,
+            RemovesTags = edits.RemovesTags && edits.SourceTags?.ToHashSet().SetEquals(config.Tags) is not false,
+        };
+
+        bool HasOwnAddress(GuestNic network) =>
+            network.Addresses.Count > 0 && !network.Addresses.Any(address => edits.SourceAddresses.Contains($"{address}"));
     }
 
     /// <summary>Returns how to connect the guest, or null if nothing is disconnected.</summary>

@@ -30,15 +30,16 @@ internal sealed class InterruptedCopyFinisher(
         }
 
         var client = resolver.GetClient(cluster);
-        var node = cluster.Current.Guest(copy.Vmid)?.Node ?? copy.Node;
         var filter = new TaskFilter { VmId = copy.Vmid, Since = run.At };
-        var tasks = await client.GetNodeTasksNowAsync(node, filter, cancellationToken);
-        if (tasks.Any(task => task.Type is "qmdestroy" or "vzdestroy" && IsAfterTask(task.Upid, run)))
+        // A guest with the VMID on another node can be a new one, so only the copy's own node counts.
+        var tasks = await client.GetNodeTasksNowAsync(copy.Node, filter, cancellationToken);
+        var laterTypes = tasks.Where(task => IsAfterTask(task.Upid, run)).Select(task => task.Type).ToList();
+        if (laterTypes.Exists(type => type is "qmdestroy" or "vzdestroy"))
         {
             return null;
         }
 
-        if (time.GetUtcNow() - run.At > MaxAge)
+        if (time.GetUtcNow() - run.At > MaxAge || laterTypes.Exists(ShowsUse))
         {
             return new(
                 RunState.Failed,
@@ -51,8 +52,11 @@ internal sealed class InterruptedCopyFinisher(
             return new(RunState.Unknown, "The kill switch is on, so the copy is not separated from its original yet.");
         }
 
-        var guest = new NewGuest(cluster, client, node, copy.Type, copy.Vmid);
-        foreach (var request in GuestCopies.ListRequests(copy.Edits))
+        var guest = new NewGuest(cluster, client, copy.Node, copy.Type, copy.Vmid);
+        var config = await client.GetGuestConfigNowAsync(copy.Node, copy.Type, copy.Vmid, cancellationToken);
+        var isRestored = Upid.TryParse(run.Upid, out var own) && own.Type is not ("qmclone" or "vzclone");
+        var edits = GuestCopies.KeepUserChanges(copy.Edits, config, isRestored);
+        foreach (var request in GuestCopies.ListRequests(edits))
         {
             if (!await TryApplyAsync(guest, request, cancellationToken))
             {
@@ -62,8 +66,12 @@ internal sealed class InterruptedCopyFinisher(
 
         await separator.CloseAsync(copy, run.AuditId);
         var text = $"Created {guest.DisplayName}, and separated it from its original.";
-        return new(RunState.Completed, $"{text} {GuestCopies.DescribeNextStep(copy.Edits)}".TrimEnd());
+        return new(RunState.Completed, $"{text} {GuestCopies.DescribeNextStep(edits)}".TrimEnd());
     }
+
+    /// <summary>The plan did not cover cutting off a guest that has been started, migrated or overwritten since.</summary>
+    private static bool ShowsUse(string? taskType) =>
+        taskType is "qmstart" or "vzstart" or "qmigrate" or "vzmigrate" or "qmrestore" or "vzrestore";
 
     /// <summary>Compares by Proxmox's clock, because an earlier guest with the VMID can have been deleted just before.</summary>
     private static bool IsAfterTask(string? upid, UnfinishedRun run) =>

@@ -273,34 +273,41 @@ public sealed class GuestCopyTests
         await using var rig = await ToolRig.StartAsync();
         await rig.PutToProxmoxAsync("/nodes/pve1/qemu/100/config", ("onboot", "1"), ("tags", "prod"));
         var original = await ReadConfigAsync(rig, "pve1/qemu/100");
-        var args = new Dictionary<string, object?> { ["new_vmid"] = 140 };
-        if (tool is "clone_guest")
-        {
-            (args["guest"], args["name"]) = (100, "copy");
-        }
-        else
-        {
-            (args["volume"], args["node"]) = (await BackUpAsync(rig, 100), "pve1");
-        }
 
-        var (_, started) = await rig.CallAsync(tool, args, confirmed: true, respondAsync: true);
-        var runId = started.GetProperty("auditId").GetString()!;
-        while (!GetInvoker().ListRunning().Any(run => run.Upid is not null))
-        {
-            Assert.IsType<ToolOutcome.Running>(GetInvoker().Find(runId));
-            await rig.TickAsync();
-        }
+        var outcome = Assert.IsType<ToolOutcome.Completed>(await RestartDuringCopyAsync(rig, tool));
 
-        await rig.Cluster.RestartAsync();
-        await rig.Cluster.Server.Time.RunForAsync(TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(5));
-
-        var outcome = Assert.IsType<ToolOutcome.Completed>(GetInvoker().Find(runId));
         Assert.Contains("separated it from its original", outcome.Output.Text, StringComparison.Ordinal);
         var copy = await ReadConfigAsync(rig, "pve1/qemu/140");
         Assert.Equal(("1", false, 0), (copy.Networks["net0"]["link_down"], copy.OnBoot, copy.Tags.Count));
         Assert.Equal(original.Settings, (await ReadConfigAsync(rig, "pve1/qemu/100")).Settings);
+    }
 
-        ToolInvoker GetInvoker() => rig.Cluster.Server.Services.GetRequiredService<SafetyKernel>().Invoker;
+    [Theory]
+    [InlineData("clone_guest", "ipconfig0", "ip=10.0.0.77/24")]
+    [InlineData("restore_backup", "net0", "virtio,bridge=vmbr0")]
+    public async Task An_interrupted_copy_keeps_the_network_and_tags_that_a_user_has_set(string tool, string key, string value)
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.PutToProxmoxAsync("/nodes/pve1/qemu/100/config", ("ipconfig0", "ip=10.0.0.9/24"), ("tags", "prod"));
+
+        var outcome = await RestartDuringCopyAsync(rig, tool, () => rig.PutToProxmoxAsync("/nodes/pve1/qemu/140/config", (key, value), ("tags", "staging")));
+
+        Assert.IsType<ToolOutcome.Completed>(outcome);
+        var copy = await ReadConfigAsync(rig, "pve1/qemu/140");
+        Assert.True(GuestNic.From(copy.Settings)[0].IsConnected);
+        Assert.Equal("staging", Assert.Single(copy.Tags));
+    }
+
+    [Fact]
+    public async Task An_interrupted_clone_that_a_user_has_started_is_reported_and_stays_connected()
+    {
+        await using var rig = await ToolRig.StartAsync();
+
+        var outcome = await RestartDuringCopyAsync(rig, "clone_guest", () => rig.RunInProxmoxAsync(HttpMethod.Post, "/nodes/pve1/qemu/140/status/start"));
+
+        Assert.Contains("may still have the address", Assert.IsType<ToolOutcome.Failed>(outcome).Why, StringComparison.Ordinal);
+        var copy = await ReadConfigAsync(rig, "pve1/qemu/140");
+        Assert.True(GuestNic.From(copy.Settings)[0].IsConnected);
     }
 
     [Fact]
@@ -319,6 +326,43 @@ public sealed class GuestCopyTests
 
         Assert.Equal([null, "1"], links);
     }
+
+    /// <summary>Copies VM 100 to 140. A user's action comes after the task has ended, and before Jarvis is back.</summary>
+    private static async Task<ToolOutcome?> RestartDuringCopyAsync(ToolRig rig, string tool, Func<Task>? userAction = null)
+    {
+        var args = new Dictionary<string, object?> { ["new_vmid"] = 140 };
+        if (tool is "clone_guest")
+        {
+            (args["guest"], args["name"]) = (100, "copy");
+        }
+        else
+        {
+            (args["volume"], args["node"]) = (await BackUpAsync(rig, 100), "pve1");
+        }
+
+        var (_, started) = await rig.CallAsync(tool, args, confirmed: true, respondAsync: true);
+        var runId = started.GetProperty("auditId").GetString()!;
+        while (!GetInvoker(rig).ListRunning().Any(run => run.Upid is not null))
+        {
+            Assert.IsType<ToolOutcome.Running>(GetInvoker(rig).Find(runId));
+            await rig.TickAsync();
+        }
+
+        await rig.Cluster.RestartAsync(async () =>
+        {
+            if (userAction is not null)
+            {
+                await WaitForTaskAsync();
+                await userAction();
+            }
+        });
+        await WaitForTaskAsync();
+        return GetInvoker(rig).Find(runId);
+
+        Task WaitForTaskAsync() => rig.Cluster.Server.Time.RunForAsync(TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(5));
+    }
+
+    private static ToolInvoker GetInvoker(ToolRig rig) => rig.Cluster.Server.Services.GetRequiredService<SafetyKernel>().Invoker;
 
     private static async Task<GuestConfig> ReadConfigAsync(ToolRig rig, string guest) =>
         GuestConfig.FromJson(await rig.GetFromProxmoxAsync($"/nodes/{guest}/config"));
