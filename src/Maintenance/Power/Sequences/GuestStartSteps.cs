@@ -1,6 +1,7 @@
 using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Operations.Networks;
+using Jarvis.Operations.Planning;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
@@ -208,13 +209,28 @@ internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks, A
 
         try
         {
-            await owners.RequireFreeForStartAsync(handle, cancellationToken);
+            await owners.RequireFreeForStartAsync(handle, ListRunningBefore(session), cancellationToken);
             return null;
         }
         catch (WrongStateException e)
         {
             return e.Message;
         }
+    }
+
+    /// <summary>The guests that ran before the power cut. An early stop records only those that it stops.</summary>
+    private static List<Target> ListRunningBefore(PowerSession session)
+    {
+        var recorded = session.Sequence.Guests.Where(guest => guest.WasRunning).Select(guest => guest.Vmid);
+        var stillRunning = session
+            .Cluster.Unfiltered.View.Guests.Where(guest => guest.StartedAt < session.Sequence.StartedAt)
+            .Select(guest => guest.Vmid);
+        return
+        [
+            .. recorded
+                .Union(stillRunning)
+                .Select(vmid => new Target(session.Cluster.Key, Kind.Guest, PlanText.FormatNumber(vmid))),
+        ];
     }
 
     /// <summary>Waits for the guest's storages. A guest of an earlier stage can need minutes to provide one.</summary>

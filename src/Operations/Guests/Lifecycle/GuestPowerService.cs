@@ -17,7 +17,7 @@ internal sealed class GuestPowerService(ProxmoxTaskRunner taskRunner, AddressOwn
     {
         if (run.Caller is Caller.Schedule or Caller.Runbook && !run.IsApprovedByUser)
         {
-            await owners.RequireFreeForStartAsync(handle, cancellationToken);
+            await owners.RequireFreeForStartAsync(handle, ranBeside: [], cancellationToken);
         }
 
         return await taskRunner.RunAsync(

@@ -74,7 +74,10 @@ internal static class GuestCopies
         var edits = new CopyEdits
         {
             Disconnected = taken.ConvertAll(item => item.Wanted.Device),
-            SourceAddresses = [.. conflicts.Items.Where(item => !item.Wanted.IsMac).Select(item => item.Wanted.Address)],
+            SourceAddresses =
+            [
+                .. conflicts.Items.Where(item => !item.Wanted.IsMac).Select(item => item.Wanted.Address),
+            ],
         };
         return new(
             edits,
@@ -217,7 +220,8 @@ internal static class GuestCopies
         };
 
         bool HasOwnAddress(GuestNic network) =>
-            network.Addresses.Count > 0 && !network.Addresses.Any(address => edits.SourceAddresses.Contains($"{address}"));
+            network.Addresses.Count > 0
+            && !network.Addresses.Any(address => edits.SourceAddresses.Contains($"{address}"));
     }
 
     /// <summary>Returns how to connect the guest, or null if nothing is disconnected.</summary>

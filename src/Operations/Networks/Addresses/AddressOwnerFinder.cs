@@ -74,8 +74,15 @@ internal sealed class AddressOwnerFinder(LiveClusters clusters, ClusterClients c
     }
 
     /// <summary>For a start whose warnings no user reads, such as that of a copy whose run was interrupted.</summary>
+    /// <param name="handle">The guest to start.</param>
+    /// <param name="ranBeside">The machines that the guest was already running beside, which do not prevent its start.</param>
+    /// <param name="cancellationToken">Cancels the reads.</param>
     /// <exception cref="WrongStateException">A node or a running guest has a static address of the guest.</exception>
-    public async Task RequireFreeForStartAsync(GuestHandle handle, CancellationToken cancellationToken)
+    public async Task RequireFreeForStartAsync(
+        GuestHandle handle,
+        IReadOnlyCollection<Target> ranBeside,
+        CancellationToken cancellationToken
+    )
     {
         var (config, _) = await OptionalPlanRead.TryAsync(
             token => handle.ReadConfigAsync(token),
@@ -87,7 +94,10 @@ internal sealed class AddressOwnerFinder(LiveClusters clusters, ClusterClients c
         var conflicts = await FindForStartAsync(handle, settings, cancellationToken);
         foreach (var conflict in conflicts.Items.Where(item => item.IsCertain && item.Wanted.IsConnected))
         {
-            if (await IsOnlineAsync(handle, conflict.Owner, cancellationToken))
+            if (
+                !ranBeside.Contains(conflict.Owner.Target)
+                && await IsOnlineAsync(handle, conflict.Owner, cancellationToken)
+            )
             {
                 var online = conflict with { Owner = conflict.Owner with { IsStopped = false } };
                 throw new WrongStateException(

@@ -263,12 +263,12 @@ public sealed class PowerPlanTests
     public async Task The_start_leaves_a_guest_off_whose_address_is_in_use()
     {
         await using var rig = await PowerRig.StartAsync();
+        AssignSameAddress(rig);
+        await rig.Tools.RunInProxmoxAsync("/nodes/pve1/lxc/101/status/stop");
         await rig.SetUpPlanAsync();
         await rig.CutPowerAsync(charge: 90);
         await rig.WaitForStateAsync(PowerSequenceState.Paused);
-        SimulatedState.Configure(rig.Simulator, 101, "net0", "name=eth0,bridge=vmbr0,ip=10.0.0.53/24");
-        SimulatedState.Configure(rig.Simulator, 104, "net0", "virtio,bridge=vmbr0");
-        SimulatedState.Configure(rig.Simulator, 104, "ipconfig0", "ip=10.0.0.53/24");
+        await rig.Tools.RunInProxmoxAsync("/nodes/pve1/lxc/101/status/start");
 
         await rig.RestorePowerAsync();
         await rig.AdvanceUntilAsync(async () => (await rig.ListEventsAsync("power.summary")).Count > 0);
@@ -277,5 +277,28 @@ public sealed class PowerPlanTests
         Assert.Contains((await rig.FindSequenceAsync())!.StartProblems, problem =>
             problem.Contains("The IP address 10.0.0.53 belongs to dns (101).", StringComparison.Ordinal)
         );
+    }
+
+    [Fact]
+    public async Task The_start_brings_back_a_guest_that_shared_its_address_before_the_power_cut()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        AssignSameAddress(rig);
+        await rig.SetUpPlanAsync();
+        await rig.CutPowerAsync(charge: 90);
+        await rig.WaitForStateAsync(PowerSequenceState.Paused);
+        Assert.False(SimulatedState.IsRunning(rig.Simulator, 104));
+
+        await rig.RestorePowerAsync();
+        await rig.AdvanceUntilAsync(async () => (await rig.ListEventsAsync("power.summary")).Count > 0);
+
+        Assert.True(SimulatedState.IsRunning(rig.Simulator, 104));
+    }
+
+    private static void AssignSameAddress(PowerRig rig)
+    {
+        SimulatedState.Configure(rig.Simulator, 101, "net0", "name=eth0,bridge=vmbr0,ip=10.0.0.53/24");
+        SimulatedState.Configure(rig.Simulator, 104, "net0", "virtio,bridge=vmbr0");
+        SimulatedState.Configure(rig.Simulator, 104, "ipconfig0", "ip=10.0.0.53/24");
     }
 }

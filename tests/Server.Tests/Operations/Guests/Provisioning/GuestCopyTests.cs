@@ -285,12 +285,18 @@ public sealed class GuestCopyTests
     [Theory]
     [InlineData("clone_guest", "ipconfig0", "ip=10.0.0.77/24")]
     [InlineData("restore_backup", "net0", "virtio,bridge=vmbr0")]
-    public async Task An_interrupted_copy_keeps_the_network_and_tags_that_a_user_has_set(string tool, string key, string value)
+    public async Task An_interrupted_copy_keeps_the_network_and_tags_that_a_user_has_set(
+        string tool,
+        string key,
+        string value
+    )
     {
         await using var rig = await ToolRig.StartAsync();
         await rig.PutToProxmoxAsync("/nodes/pve1/qemu/100/config", ("ipconfig0", "ip=10.0.0.9/24"), ("tags", "prod"));
 
-        var outcome = await RestartDuringCopyAsync(rig, tool, () => rig.PutToProxmoxAsync("/nodes/pve1/qemu/140/config", (key, value), ("tags", "staging")));
+        var outcome = await RestartDuringCopyAsync(rig, tool, () =>
+            rig.PutToProxmoxAsync("/nodes/pve1/qemu/140/config", (key, value), ("tags", "staging"))
+        );
 
         Assert.IsType<ToolOutcome.Completed>(outcome);
         var copy = await ReadConfigAsync(rig, "pve1/qemu/140");
@@ -303,9 +309,15 @@ public sealed class GuestCopyTests
     {
         await using var rig = await ToolRig.StartAsync();
 
-        var outcome = await RestartDuringCopyAsync(rig, "clone_guest", () => rig.RunInProxmoxAsync(HttpMethod.Post, "/nodes/pve1/qemu/140/status/start"));
+        var outcome = await RestartDuringCopyAsync(rig, "clone_guest", () =>
+            rig.RunInProxmoxAsync(HttpMethod.Post, "/nodes/pve1/qemu/140/status/start")
+        );
 
-        Assert.Contains("may still have the address", Assert.IsType<ToolOutcome.Failed>(outcome).Why, StringComparison.Ordinal);
+        Assert.Contains(
+            "may still have the address",
+            Assert.IsType<ToolOutcome.Failed>(outcome).Why,
+            StringComparison.Ordinal
+        );
         var copy = await ReadConfigAsync(rig, "pve1/qemu/140");
         Assert.True(GuestNic.From(copy.Settings)[0].IsConnected);
     }
@@ -328,7 +340,11 @@ public sealed class GuestCopyTests
     }
 
     /// <summary>Copies VM 100 to 140. A user's action comes after the task has ended, and before Jarvis is back.</summary>
-    private static async Task<ToolOutcome?> RestartDuringCopyAsync(ToolRig rig, string tool, Func<Task>? userAction = null)
+    private static async Task<ToolOutcome?> RestartDuringCopyAsync(
+        ToolRig rig,
+        string tool,
+        Func<Task>? userAction = null
+    )
     {
         var args = new Dictionary<string, object?> { ["new_vmid"] = 140 };
         if (tool is "clone_guest")
@@ -359,10 +375,12 @@ public sealed class GuestCopyTests
         await WaitForTaskAsync();
         return GetInvoker(rig).Find(runId);
 
-        Task WaitForTaskAsync() => rig.Cluster.Server.Time.RunForAsync(TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(5));
+        Task WaitForTaskAsync() =>
+            rig.Cluster.Server.Time.RunForAsync(TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(5));
     }
 
-    private static ToolInvoker GetInvoker(ToolRig rig) => rig.Cluster.Server.Services.GetRequiredService<SafetyKernel>().Invoker;
+    private static ToolInvoker GetInvoker(ToolRig rig) =>
+        rig.Cluster.Server.Services.GetRequiredService<SafetyKernel>().Invoker;
 
     private static async Task<GuestConfig> ReadConfigAsync(ToolRig rig, string guest) =>
         GuestConfig.FromJson(await rig.GetFromProxmoxAsync($"/nodes/{guest}/config"));
