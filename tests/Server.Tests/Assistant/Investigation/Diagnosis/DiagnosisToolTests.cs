@@ -87,20 +87,19 @@ public sealed class DiagnosisToolTests
             }
         }
 
-        foreach (var guest in (string[])["dns", "cache"])
+        var arguments = new
         {
-            var arguments = new
-            {
-                guest,
-                device = "net0",
-                ip_address = "10.0.0.25/24",
-                gateway = "10.0.0.1",
-            };
-            await rig.WaitForRunAsync(
-                await rig.ApproveAsync("set_network_interface", arguments),
-                TimeSpan.FromSeconds(1)
-            );
-        }
+            guest = "cache",
+            device = "net0",
+            ip_address = "10.0.0.25/24",
+            gateway = "10.0.0.1",
+        };
+        await rig.WaitForRunAsync(await rig.ApproveAsync("set_network_interface", arguments), TimeSpan.FromSeconds(1));
+        // Jarvis itself refuses to give out the address a second time.
+        await rig.PutToProxmoxAsync(
+            "/nodes/pve1/lxc/101/config",
+            ("net0", "name=eth0,bridge=vmbr0,ip=10.0.0.25/24,gw=10.0.0.1")
+        );
 
         await rig.AdvanceOneMinuteAsync();
         var conflict = await rig.ReadAsync("diagnose", new { target = "guest/103", symptom = "unreachable" });

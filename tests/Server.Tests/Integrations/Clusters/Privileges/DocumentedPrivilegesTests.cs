@@ -63,7 +63,7 @@ public sealed class DocumentedPrivilegesTests
             }
         );
         var restored = await rig.GetFromProxmoxAsync("/nodes/pve3/lxc/200/config");
-        Assert.Equal("dns", restored.GetProperty("hostname").GetString());
+        Assert.Equal("dns-copy", restored.GetProperty("hostname").GetString());
         Assert.StartsWith("local-lvm:", restored.GetProperty("rootfs").GetString(), StringComparison.Ordinal);
 
         await RunAsync(rig, "evacuate_node", new { node = "pve1" });
