@@ -15,7 +15,7 @@ msbuild_options=("-p:ArtifactsPath=$gate_artifacts" -p:RunAnalyzers=false -p:Enf
 # Saves the compiler arguments that MSBuild uses for the gate, without its source files and its outputs.
 read_compiler_arguments() {
   # NonExistentFile makes MSBuild treat the compiler's output as out of date.
-  dotnet msbuild src/Gate/Safety -t:Compile "${msbuild_options[@]}" -p:SkipCompilerExecution=true -p:ProvideCommandLineArgs=true \
+  dotnet msbuild src/Gate/Safety -t:PrepareResources,Compile "${msbuild_options[@]}" -p:SkipCompilerExecution=true -p:ProvideCommandLineArgs=true \
     -p:NonExistentFile=none/none -getItem:CscCommandLineArgs -getProperty:RoslynTargetsPath >"$work/compile.json" ||
     { cat "$work/compile.json" && return 1; }
   compiler=$(node -p 'require(process.argv[1]).Properties.RoslynTargetsPath' "$work/compile.json")/bincore/csc.dll
