@@ -83,7 +83,7 @@ public sealed class SettingCallTests
 
                     if (call is not null)
                     {
-                        Assert.Equal(path, call.Path.ToString());
+                        Assert.Equal(NormalizeEntry(path, call), call.Path.ToString());
                         Assert.Same(call.Object.GetTemplate(method, isUndo: false), call.Path.Template);
                         Assert.DoesNotMatch(@"//|/\.|/$|[^A-Za-z0-9_.:@!+=*/\-]", path);
                         Assert.Equal(call.Path["vmid"], call.Path["vmid"] is null ? null : $"{call.Vmids.Single()}");
@@ -150,6 +150,18 @@ public sealed class SettingCallTests
             .Select(match => match.Value);
 
         Assert.Empty(named.Except(ProductCatalogue.Instance.Tools.Select(tool => tool.Name)));
+    }
+
+    /// <summary>The entry of an IP set is the end of its path, and gets the spelling that Proxmox stores.</summary>
+    private static string NormalizeEntry(string path, SettingCall call)
+    {
+        if (call.Path["cidr"] is not { } entry)
+        {
+            return path;
+        }
+
+        var start = call.Path.ToString().Length - entry.Length;
+        return path[..start] + call.Object.FindParameter("cidr")!.Normalize([path[start..]])[0];
     }
 
     private static string CreatePath(SettingObject row) =>
