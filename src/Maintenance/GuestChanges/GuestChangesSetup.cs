@@ -1,4 +1,5 @@
 using Jarvis.Integrations.Clusters;
+using Jarvis.Operations.Guests;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Maintenance.GuestChanges;
@@ -16,6 +17,7 @@ internal static class GuestChangesSetup
             .AddSingleton<GuestChangeChecker>()
             .AddSingleton<GuestChangeRunner>()
             .AddSingleton<GuestChangeRetention>()
+            .AddSingleton<IRollbackRecorder, GuestChangeRollbackRecorder>()
             .AddSingleton<IRunReconciler, GuestChangeReconciler>()
             .AddWorker<PasswordExpiryWorker>();
         builder.Services.ConfigureHttpJsonOptions(o =>

@@ -24,6 +24,7 @@ internal static class GuestChangeEntries
             GuestChangeState.NotVerified => $"Applied “{change.Title}”; it is not verified",
             GuestChangeState.Restored => $"Applied “{change.Title}”; it failed, and its files were restored",
             GuestChangeState.Failed => $"Applied “{change.Title}”; it failed",
+            GuestChangeState.RolledBack => $"Applied “{change.Title}”; a rollback to a snapshot has reverted it",
             _ => $"Started “{change.Title}”; it was interrupted",
         };
 }

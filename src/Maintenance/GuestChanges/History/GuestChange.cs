@@ -37,6 +37,10 @@ public sealed record GuestChange
     public Guid? Undoes { get; init; }
     public Guid? UndoneBy { get; init; }
 
+    /// <summary>When a rollback to an earlier snapshot reverted the change.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? RolledBackAt { get; init; }
+
     /// <summary>Whether the guest may still have its files. The plan of the undo checks that.</summary>
     public bool CanUndo { get; init; }
 
@@ -58,6 +62,17 @@ public sealed record GuestChange
                 && Undoes is null
                 && state is not (GuestChangeState.Unchanged or GuestChangeState.Restored),
         };
+
+    /// <summary>The stored record keeps its result, because a rollback to a later snapshot brings the change back.</summary>
+    internal GuestChange ShowRollback() =>
+        RolledBackAt is null
+            ? this
+            : this with
+            {
+                State = GuestChangeState.RolledBack,
+                Message = $"A rollback to a snapshot has reverted the change. Its result was: {Message}",
+                CanUndo = false,
+            };
 
     internal GuestChange ForViewer() => this with { Message = "", Files = [], Passwords = [], CanUndo = false };
 
@@ -95,6 +110,9 @@ public enum GuestChangeState
 
     /// <summary>A restart, a cancellation, the kill switch or a lost connection ended the run.</summary>
     Interrupted,
+
+    /// <summary>The guest was rolled back to a snapshot from before the change.</summary>
+    RolledBack,
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<GuestChangeStage>))]

@@ -104,6 +104,10 @@ internal sealed class GuestChangeStore(
     public async Task<GuestChange?> FindRunAsync(string auditId, CancellationToken cancellationToken) =>
         (await ReadAsync(e => e.AuditId == auditId, cancellationToken)).FirstOrDefault();
 
+    /// <summary>Returns the changes of a guest as they are stored, newest first.</summary>
+    public Task<List<GuestChange>> ListStoredAsync(string cluster, int vmid, CancellationToken cancellationToken) =>
+        ReadAsync(e => e.Cluster == cluster && e.Vmid == vmid, cancellationToken);
+
     /// <summary>Lists the changes of one guest, or of all in the caller's scope, newest first.</summary>
     public async Task<List<GuestChange>> ListAsync(LiveCluster cluster, int? vmid, CancellationToken cancellationToken)
     {
@@ -124,7 +128,7 @@ internal sealed class GuestChangeStore(
                     State = GuestChangeState.Interrupted,
                     Message = "The change was interrupted, and may still be running in the guest.",
                 }
-                : change,
+                : change.ShowRollback(),
         ];
     }
 
@@ -179,13 +183,17 @@ internal sealed class GuestChangeStore(
             null => $"{handle.Guest.DisplayName} has no such change.",
             { EndedAt: null } => "The change may still be running. Wait for its result.",
             { UndoneBy: not null } => "The change was already undone.",
+            { RolledBackAt: not null } => "A rollback to a snapshot has already reverted the change.",
             { Undoes: not null } => "An undo cannot be undone. Request the change again.",
             { CanUndo: true } => "The earlier files are lost, because the key that encrypted them is gone.",
             _ => "The change has left no changed file to restore.",
         };
         throw new WrongStateException(reason, "change")
         {
-            Kind = change?.UndoneBy is null ? StateErrorKind.Permanent : StateErrorKind.AlreadyDone,
+            Kind =
+                change?.UndoneBy is null && change?.RolledBackAt is null
+                    ? StateErrorKind.Permanent
+                    : StateErrorKind.AlreadyDone,
         };
     }
 

@@ -44,23 +44,16 @@ internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs, ManagedSna
         return new([.. updates.OrderByDescending(u => u.StartedAt).ThenBy(u => u.Vmid)]);
     }
 
-    public async Task RecordRollbackAsync(string cluster, int vmid, string snapshot)
+    public async Task RecordRollbackAsync(GuestRollback rollback)
     {
         try
         {
+            var cluster = rollback.Cluster;
             var updates = await ReadAsync(row => row.Cluster == cluster, CancellationToken.None);
-            if (
-                updates.Find(u =>
-                    u.Vmid == vmid
-                    && u.Snapshot == snapshot
-                    && u.State is not GuestUpdateState.RolledBack
-                    && !u.IsUnfinished()
-                ) is
-                { } update
-            )
+            foreach (var update in updates.Where(update => IsReverted(update, rollback)))
             {
                 var message =
-                    $"Rolled back to snapshot {snapshot} on request. The result of the update was: {update.Message}";
+                    $"Rolled back to snapshot {rollback.Snapshot} on request. The result of the update was: {update.Message}";
                 await SaveAsync(update.Finish(GuestUpdateState.RolledBack, message) with { Gap = null });
             }
         }
@@ -75,4 +68,17 @@ internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs, ManagedSna
 
     protected override List<Guid> FindExpired(GuestUpdate saved, IQueryable<GuestUpdateEntity> rows) =>
         [.. rows.OrderByDescending(e => e.StartedAt).Skip(MaxPerCluster).Select(e => e.Id)];
+
+    /// <summary>A rollback reverts the update that took the snapshot, and every later one that changed the guest.</summary>
+    private static bool IsReverted(GuestUpdate update, GuestRollback rollback)
+    {
+        if (update.Vmid != rollback.Vmid || update.IsUnfinished() || update.State is GuestUpdateState.RolledBack)
+        {
+            return false;
+        }
+
+        var hasChangedGuest =
+            update.State is not (GuestUpdateState.UpToDate or GuestUpdateState.Skipped or GuestUpdateState.Blocked);
+        return update.Snapshot == rollback.Snapshot || (hasChangedGuest && rollback.Reverts(update.StartedAt));
+    }
 }

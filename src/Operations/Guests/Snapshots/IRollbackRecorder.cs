@@ -1,8 +1,15 @@
 namespace Jarvis.Operations.Guests;
 
-/// <summary>Keeps the history of guest updates in step with the rollbacks that users request.</summary>
+/// <summary>A guest was rolled back to a snapshot. <c>TakenAt</c> is null if Proxmox reports no time for the snapshot.</summary>
+internal sealed record GuestRollback(string Cluster, int Vmid, string Snapshot, DateTimeOffset? TakenAt)
+{
+    /// <summary>Whether the snapshot lacks what happened at this time. Proxmox rounds its time down to the second.</summary>
+    public bool Reverts(DateTimeOffset at) => at >= TakenAt?.AddSeconds(1);
+}
+
+/// <summary>Keeps a history of changes inside guests in step with the rollbacks that users request.</summary>
 internal interface IRollbackRecorder
 {
-    /// <summary>Records that a user has undone the update that has this snapshot, if there is one. Does not fail.</summary>
-    Task RecordRollbackAsync(string cluster, int vmid, string snapshot);
+    /// <summary>Records which changes the rollback has reverted. Does not fail.</summary>
+    Task RecordRollbackAsync(GuestRollback rollback);
 }

@@ -11,7 +11,7 @@ namespace Jarvis.Operations.Guests;
 
 /// <summary>Tools that create, roll back and delete guest snapshots.</summary>
 internal sealed class SnapshotTools(
-    IRollbackRecorder rollbacks,
+    IEnumerable<IRollbackRecorder> recorders,
     ManagedSnapshotService restorePoints,
     ManagedSnapshotStore records,
     TargetResolver resolver,
@@ -110,9 +110,10 @@ internal sealed class SnapshotTools(
         var (handle, snapshots) = await ReadSnapshotsAsync(guest, cluster, cancellationToken);
         var snapshot = GetSnapshot(handle, snapshots, name);
         await SnapshotRules.CheckRollbackAsync(handle, snapshot, snapshots, cancellationToken);
-        var createdAt = snapshot.SnapTime is > 0 and < 253_402_300_800
-            ? Timestamps.Format(DateTimeOffset.FromUnixTimeSeconds(snapshot.SnapTime.Value))
-            : "an unknown time";
+        DateTimeOffset? takenAt = snapshot.SnapTime is > 0 and < 253_402_300_799
+            ? DateTimeOffset.FromUnixTimeSeconds(snapshot.SnapTime.Value)
+            : null;
+        var createdAt = takenAt is null ? "an unknown time" : Timestamps.Format(takenAt.Value);
         var changes = await RollbackChanges.ReadAsync(handle, name.Value, cancellationToken);
         var addressWarnings = await owners.CheckRollbackAsync(
             handle,
@@ -140,7 +141,7 @@ internal sealed class SnapshotTools(
             BindsOnlyState = true,
         };
         return new(plan, (run, cancellationToken) =>
-            RollBackAsync(handle, name, start: isRunning, run, cancellationToken)
+            RollBackAsync(handle, name, takenAt, start: isRunning, run, cancellationToken)
         );
     }
 
@@ -209,13 +210,18 @@ internal sealed class SnapshotTools(
     private async Task<TaskReport> RollBackAsync(
         GuestHandle handle,
         SnapshotName name,
+        DateTimeOffset? takenAt,
         bool start,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
         var report = await taskRunner.RollBackAsync(handle, name.Value, start, run, cancellationToken);
-        await rollbacks.RecordRollbackAsync(handle.Cluster.Key, handle.Vmid, name.Value);
+        foreach (var recorder in recorders)
+        {
+            await recorder.RecordRollbackAsync(new(handle.Cluster.Key, handle.Vmid, name.Value, takenAt));
+        }
+
         await restorePoints.SettleAsync(handle.Cluster.Key, handle.Vmid, name.Value, ChangeOutcome.Unchanged);
         return report;
     }

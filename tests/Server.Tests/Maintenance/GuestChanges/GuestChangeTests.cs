@@ -107,6 +107,53 @@ public sealed class GuestChangeTests
     }
 
     [Fact]
+    public async Task A_rollback_reverts_the_changes_since_its_snapshot_and_a_later_snapshot_brings_them_back()
+    {
+        await using var rig = await StartAsync();
+        await AddFileAsync("first");
+        await rig.RunAsync("create_snapshot", new { guest = Web, name = "early" }, confirmed: true);
+        await AddFileAsync("second");
+        await rig.RunAsync("create_snapshot", new { guest = Web, name = "late" }, confirmed: true);
+
+        var (first, second) = await RollBackAsync("early");
+
+        Assert.Null(ReadFile(rig, "/usr/local/etc/second.ini"));
+        Assert.Equal((null, true), (first.RolledBackAt, first.CanUndo));
+        Assert.Equal((GuestChangeState.RolledBack, false), (second.State, second.CanUndo));
+        await rig.AssertRefusedAsync(UndoTool, new { guest = Web, change = second.Id }, "already reverted");
+
+        (_, second) = await RollBackAsync("late");
+
+        Assert.Equal((first.State, true), (second.State, second.CanUndo));
+
+        async Task AddFileAsync(string title)
+        {
+            var path = $"/usr/local/etc/{title}.ini";
+            WriteFile(rig, path, "limit = 1\n");
+            await rig.Cluster.Server.Time.RunForAsync(TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1));
+            var files = new[] { Edit(path, "limit = 1", "limit = 2") };
+            await RunAsync(
+                rig,
+                new
+                {
+                    guest = Web,
+                    title,
+                    files,
+                }
+            );
+            await rig.Cluster.Server.Time.RunForAsync(TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1));
+        }
+
+        async Task<(GuestChange First, GuestChange Second)> RollBackAsync(string name)
+        {
+            await rig.RunAsync("rollback_snapshot", new { guest = Web, name }, confirmed: true);
+            await rig.Cluster.Server.Time.RunForAsync(TimeSpan.FromSeconds(20), TimeSpan.FromSeconds(1));
+            var changes = ParseChanges(await rig.Cluster.RequestAsync(GetHistoryPath(Web)));
+            return (changes[1], changes[0]);
+        }
+    }
+
+    [Fact]
     public async Task A_failed_check_quotes_the_output_of_the_script()
     {
         await using var rig = await StartAsync();

@@ -23,6 +23,7 @@ const STATES: Readonly<Record<GuestChangeState, StateDisplay>> = {
   restored: ['Failed, files restored', 'warn'],
   failed: ['Failed', 'bad'],
   interrupted: ['Interrupted', 'warn'],
+  rolledBack: ['Rolled back', 'neutral'],
 }
 
 const UNDONE: StateDisplay = [RUN_RESULTS.undone.label, 'neutral']
