@@ -51,7 +51,7 @@ internal sealed record BackupStatus(
 }
 
 /// <summary>
-/// Reads a cluster's backups, with one call per storage, and caches them until a backup task ends. Users and the
+/// Reads a cluster's backups, with one call per storage, and caches them until a backup ends. Users and the
 /// monitor share the result. It is not filtered by the caller's scope.
 /// </summary>
 internal sealed class BackupStatusReader(
@@ -87,7 +87,7 @@ internal sealed class BackupStatusReader(
         Entry? entry;
         lock (_lock)
         {
-            var inputs = GetInputs(cluster);
+            HashSet<string> inputs = [.. GetInputs(cluster), .. GetJobProgress(cluster)];
             if (!_entries.TryGetValue(connection, out entry) || !entry.IsCurrent(inputs, maxAge))
             {
                 var previous = entry?.Status;
@@ -190,6 +190,19 @@ internal sealed class BackupStatusReader(
             // A storage that was removed or disabled has no state of its own anymore.
             string.Join(',', storages.Select(s => s.Id).Order(StringComparer.Ordinal)),
         ];
+    }
+
+    /// <summary>
+    /// The guest that each running job has reached. A job's earlier guests have their backups long before its task ends.
+    /// The monitor leaves this out, because it would list the storages all through the night.
+    /// </summary>
+    private static IEnumerable<string> GetJobProgress(LiveCluster cluster)
+    {
+        var view = cluster.Current.View;
+        return from task in view.Tasks
+            where task is { Type: "vzdump", State: TaskState.Running } && string.IsNullOrEmpty(task.Target)
+            let locked = view.Guests.Where(guest => guest.Lock is "backup" && guest.Node == task.Node)
+            select $"{task.Upid} {string.Join(',', locked.Select(guest => guest.Vmid))}";
     }
 
     private async Task<BackupStatus> ReadAfterAsync(LiveCluster cluster, ClusterConnection connection, Task? previous)

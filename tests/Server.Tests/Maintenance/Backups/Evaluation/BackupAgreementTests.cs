@@ -115,6 +115,23 @@ public sealed class BackupAgreementTests
     }
 
     [Fact]
+    public async Task A_guest_has_its_backup_as_soon_as_the_job_has_reached_the_next_guest()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        Assert.Equal("none", Text((await GetCoverageAsync(lab))[104], "protection"));
+        await lab.Tools.PostToProxmoxAsync("/nodes/pve3/vzdump", ("vmid", "104,105"), ("storage", "nfs"));
+
+        for (var step = 0; lab.Cluster.Current.Guest(105)!.Lock is not "backup"; step++)
+        {
+            Assert.True(step < 100, "The job did not reach its second guest.");
+            await lab.AdvanceAsync(TimeSpan.FromSeconds(5));
+        }
+
+        var coverage = await GetCoverageAsync(lab);
+        Assert.Equal(("ok", "running"), (Text(coverage[104], "protection"), Text(coverage[105], "lastResult")));
+    }
+
+    [Fact]
     public async Task A_cancelled_job_is_no_failure_and_changes_no_protection()
     {
         await using var lab = await CheckHarness.StartAsync();
