@@ -8,8 +8,20 @@ namespace Jarvis.Monitoring.Reports;
 /// <param name="WasOnline">The node was online for at least one poll.</param>
 internal sealed record ObservedInterval(DateTimeOffset Start, DateTimeOffset End, bool WasOnline);
 
-/// <summary>A node or cluster has gone offline, or has come back.</summary>
-internal sealed record StatusChange(DateTimeOffset At, bool IsOffline);
+/// <summary>A node or cluster has gone offline, or has come back. <c>At</c> is when Jarvis noticed it.</summary>
+internal sealed record StatusChange(DateTimeOffset At, bool IsOffline)
+{
+    /// <summary>When the outage began.</summary>
+    public DateTimeOffset Since { get; init; } = At;
+
+    /// <summary>When the node that has come back booted.</summary>
+    public DateTimeOffset? BootedAt { get; init; }
+}
+
+internal sealed record Outage(DateTimeOffset Start, DateTimeOffset End)
+{
+    public TimeSpan Duration => End - Start;
+}
 
 /// <summary>Calculates availability over the time that has data.</summary>
 internal static class AvailabilityCalculator
@@ -19,41 +31,58 @@ internal static class AvailabilityCalculator
     /// <param name="observed">The intervals with data, oldest first.</param>
     /// <param name="changes">The node's status changes, oldest first, starting with the last one before the period.</param>
     /// <param name="period">The length of the period.</param>
+    /// <param name="unreachable">When the cluster was unreachable. A node that booted meanwhile was off until then.</param>
     public static WeeklyAvailability ForNode(
         string name,
         IReadOnlyList<ObservedInterval> observed,
         IReadOnlyList<StatusChange> changes,
-        TimeSpan period
+        TimeSpan period,
+        params IReadOnlyList<Outage> unreachable
     )
     {
-        List<(DateTimeOffset Start, DateTimeOffset End)> outages = [];
+        var powerCuts = Merge(
+            from gap in unreachable
+            from change in changes
+            where change.BootedAt > gap.Start && change.BootedAt <= gap.End
+            select gap with
+            {
+                End = change.BootedAt!.Value,
+            }
+        );
+        List<Outage> outages = [.. powerCuts];
         foreach (var (index, change) in changes.Index().Where(item => item.Item.IsOffline))
         {
             var next = changes.ElementAtOrDefault(index + 1)?.At ?? DateTimeOffset.MaxValue;
             // A node that returned while Jarvis was stopped has no event, only new samples.
             var seenAgain = observed.FirstOrDefault(interval => interval.WasOnline && interval.Start > change.At);
-            outages.Add((change.At, seenAgain?.End < next ? seenAgain.Start : next));
+            outages.Add(new(change.Since, seenAgain?.End < next ? seenAgain.Start : next));
         }
 
+        outages = Merge(outages);
         double up = 0;
-        double down = 0;
+        // A power cut leaves no samples, so it counts outside the observed intervals too.
+        var down = powerCuts.Sum(outage => outage.Duration.TotalSeconds);
         foreach (var interval in observed)
         {
-            var offline = outages.Sum(outage => GetOverlapSeconds(interval, outage.Start, outage.End));
-            down += offline;
+            var offline = GetOverlapSeconds(interval, outages);
+            down += offline - GetOverlapSeconds(interval, powerCuts);
             up += interval.WasOnline ? (interval.End - interval.Start).TotalSeconds - offline : 0;
         }
 
         return Create(name, up, down, (up + down) / period.TotalSeconds);
     }
 
-    /// <summary>Returns the time offline within a period. The changes are ordered from oldest to newest.</summary>
-    public static TimeSpan SumOutages(IReadOnlyList<StatusChange> changes, DateTimeOffset from, DateTimeOffset to) =>
-        TimeSpan.FromSeconds(
+    /// <summary>Returns the times offline within a period. The changes are ordered from oldest to newest.</summary>
+    public static List<Outage> ListOutages(
+        IReadOnlyList<StatusChange> changes,
+        DateTimeOffset from,
+        DateTimeOffset to
+    ) =>
+        Merge(
             changes
                 .Zip(changes.Skip(1).Select(next => next.At).Append(to))
                 .Where(span => span.First.IsOffline)
-                .Sum(span => GetOverlapSeconds(new(from, to, WasOnline: true), span.First.At, span.Second))
+                .Select(span => Clip(new(span.First.Since, span.Second), from, to))
         );
 
     /// <summary>The share of passed runs among those that passed or failed.</summary>
@@ -68,10 +97,28 @@ internal static class AvailabilityCalculator
     private static WeeklyAvailability Create(string name, double up, double down, double measured) =>
         new(name, up + down > 0 ? up / (up + down) : null, Math.Min(1, measured));
 
-    private static double GetOverlapSeconds(ObservedInterval interval, DateTimeOffset start, DateTimeOffset end)
+    /// <summary>Joins the outages that overlap, and drops those without a duration.</summary>
+    private static List<Outage> Merge(IEnumerable<Outage> outages)
     {
-        var first = start > interval.Start ? start : interval.Start;
-        var last = end < interval.End ? end : interval.End;
-        return Math.Max(0, (last - first).TotalSeconds);
+        List<Outage> merged = [];
+        foreach (var outage in outages.Where(outage => outage.End > outage.Start).OrderBy(outage => outage.Start))
+        {
+            if (merged.Count == 0 || outage.Start > merged[^1].End)
+            {
+                merged.Add(outage);
+            }
+            else if (outage.End > merged[^1].End)
+            {
+                merged[^1] = merged[^1] with { End = outage.End };
+            }
+        }
+
+        return merged;
     }
+
+    private static Outage Clip(Outage outage, DateTimeOffset from, DateTimeOffset to) =>
+        new(outage.Start > from ? outage.Start : from, outage.End < to ? outage.End : to);
+
+    private static double GetOverlapSeconds(ObservedInterval interval, List<Outage> outages) =>
+        outages.Sum(outage => Math.Max(0, Clip(outage, interval.Start, interval.End).Duration.TotalSeconds));
 }

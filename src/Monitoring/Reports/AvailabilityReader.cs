@@ -15,11 +15,19 @@ internal sealed class AvailabilityReader(
     /// <summary>Enough for a week at the history's step of 15 minutes.</summary>
     private const int MaxPoints = 700;
 
-    private static readonly string[] StatusEvents = ["node.offline", "node.online", "node.unknown", "node.missing"];
+    private static readonly string[] StatusEvents =
+    [
+        "node.offline",
+        "node.online",
+        "node.unknown",
+        "node.missing",
+        "node.rebooted",
+    ];
     private static readonly string[] ContactEvents = ["cluster.blind", "cluster.sighted", "cluster.observed"];
 
     public async Task<IReadOnlyList<WeeklyAvailability>> ReadNodesAsync(
         LiveCluster cluster,
+        IReadOnlyList<Outage> unreachable,
         DateTimeOffset from,
         DateTimeOffset to,
         CancellationToken cancellationToken
@@ -64,7 +72,7 @@ internal sealed class AvailabilityReader(
                 onlineAt[node.Name].Contains(at)
             ));
             var changes = await ReadChangesAsync(cluster.Key, node.Ref, StatusEvents, from, cancellationToken);
-            rows.Add(AvailabilityCalculator.ForNode(node.Name, observed, changes, to - from));
+            rows.Add(AvailabilityCalculator.ForNode(node.Name, observed, changes, to - from, unreachable));
         }
 
         return rows;
@@ -95,14 +103,14 @@ internal sealed class AvailabilityReader(
         return [.. rows.OrderBy(row => row.Availability).ThenBy(row => row.Name, StringComparer.Ordinal)];
     }
 
-    /// <summary>Returns how long the cluster was reported as unreachable, for example during a power cut.</summary>
-    public async Task<TimeSpan> ReadUnreachableTimeAsync(
+    /// <summary>Returns when the cluster was unreachable, for example during a power cut.</summary>
+    public async Task<List<Outage>> ListUnreachableTimesAsync(
         string cluster,
         DateTimeOffset from,
         DateTimeOffset to,
         CancellationToken cancellationToken
     ) =>
-        AvailabilityCalculator.SumOutages(
+        AvailabilityCalculator.ListOutages(
             await ReadChangesAsync(cluster, null, ContactEvents, from, cancellationToken),
             from,
             to
@@ -141,6 +149,12 @@ internal sealed class AvailabilityReader(
             }
         }
 
-        return [.. rows.OrderBy(row => row.Id).Select(row => new StatusChange(row.At, row.Event.Type == types[0]))];
+        return [.. rows.OrderBy(row => row.Id).Select(row => ToChange(row, row.Event.Type == types[0]))];
+    }
+
+    private static StatusChange ToChange(EventRow row, bool isOffline)
+    {
+        var data = StateChangeData.Read(row.Event.Data);
+        return new(row.At, isOffline) { Since = data?.DownSince ?? row.At, BootedAt = data?.StartedAt };
     }
 }

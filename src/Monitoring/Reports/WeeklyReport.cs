@@ -36,7 +36,7 @@ public sealed record WeeklyClusterReport
     /// <summary>The worst of the new problems. <c>NewProblems</c> can exceed their number.</summary>
     public IReadOnlyList<WeeklyProblem> Problems { get; init; } = [];
 
-    /// <summary>How long Jarvis could not reach the cluster. The availability of the nodes leaves this time out.</summary>
+    /// <summary>How long Jarvis could not reach the cluster. It counts against a node only if the node was off.</summary>
     [Unit(UnitKind.Seconds)]
     public long UnreachableSeconds { get; init; }
 

@@ -122,7 +122,7 @@ internal sealed class WeeklyReportBuilder(
             .Where(problem => problem.ResolvedAt is not null && problem.Fix.State is ProblemFixState.Applied)
             .Select(p => new WeeklyFix(p.IncidentId!, p.ResolvedAt!.Value, p.Summary, p.Fix.Action ?? "Automatic fix"))
             .ToList();
-        var unreachable = await availability.ReadUnreachableTimeAsync(cluster.Key, from, to, cancellationToken);
+        var unreachable = await availability.ListUnreachableTimesAsync(cluster.Key, from, to, cancellationToken);
         var report = new WeeklyClusterReport
         {
             Cluster = cluster.Key,
@@ -132,7 +132,7 @@ internal sealed class WeeklyReportBuilder(
             NewProblems = newProblems.Count,
             Days = period.CreateDays(newProblems.ConvertAll(problem => problem.Since)),
             Problems = [.. newProblems.Take(MaxListed)],
-            UnreachableSeconds = (long)unreachable.TotalSeconds,
+            UnreachableSeconds = (long)unreachable.Sum(outage => outage.Duration.TotalSeconds),
             RecommendationsFixed = await ReadEvents("finding.changed").CountAsync(IsFixed, cancellationToken),
             Storages =
             [
@@ -150,7 +150,7 @@ internal sealed class WeeklyReportBuilder(
                     .Select(f => new WeeklyIgnoredRecommendation(f.Id, f.Summary, f.By ?? "", f.Reason ?? "")),
             ],
             NotChecked = lastScan?.NotChecked ?? [],
-            Nodes = await availability.ReadNodesAsync(cluster, from, to, cancellationToken),
+            Nodes = await availability.ReadNodesAsync(cluster, unreachable, from, to, cancellationToken),
             Services = await availability.ReadServicesAsync(cluster, from, to, cancellationToken),
             Backups = null,
             Fixes = [.. fixes.Take(MaxListed)],

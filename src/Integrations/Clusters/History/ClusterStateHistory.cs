@@ -183,7 +183,7 @@ internal sealed partial class ClusterStateHistory(
             at,
             baselineTime,
             unreachableEvent is not null && unreachableEvent.Id > (reachableEvent?.Id ?? 0)
-                ? unreachableEvent.At
+                ? StateChangeData.Read(unreachableEvent.Event.Data)?.DownSince ?? unreachableEvent.At
                 : null,
             quorum is null ? baseline?.Quorate : quorum.Event.Type == "quorum.regained",
             nodeStatuses,

@@ -51,6 +51,12 @@ public sealed record StateBaseline(
 /// </summary>
 public sealed record StateChangeData(string Status, string? Node = null, string? Name = null)
 {
+    /// <summary>When an offline node or an unreachable cluster last responded, which is earlier than the event.</summary>
+    public DateTimeOffset? DownSince { get; init; }
+
+    /// <summary>When an online node booted.</summary>
+    public DateTimeOffset? StartedAt { get; init; }
+
     internal JsonElement ToData() => JsonSerializer.SerializeToElement(this, StateJson.Default.StateChangeData);
 
     public static StateChangeData? Read(JsonElement? data) =>

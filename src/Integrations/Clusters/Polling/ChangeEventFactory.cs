@@ -55,7 +55,10 @@ internal static class ChangeEventFactory
                 "cluster.blind",
                 Severity.Critical,
                 $"{after.Name} is unreachable: {after.ErrorDescription ?? "no response"}"
-            );
+            ) with
+            {
+                Data = new StateChangeData("unreachable") { DownSince = after.UnreachableSince }.ToData(),
+            };
         }
         else if (before.UnreachableSince is { } since && after.UnreachableSince is null)
         {
@@ -160,11 +163,17 @@ internal static class ChangeEventFactory
             };
             if (newEvent is not null)
             {
+                var lastSeenAt = old?.StaleSince ?? change.Before.View.Header.ObservedAt;
+                var data = new StateChangeData(StateBaseline.FormatStatus(node.Status, node.Missing))
+                {
+                    DownSince = node.Status is NodeStatus.Offline ? lastSeenAt : null,
+                    StartedAt = node.Status is NodeStatus.Online ? node.StartedAt : null,
+                };
                 yield return newEvent with
                 {
                     Node = node.Name,
                     Target = node.Ref,
-                    Data = new StateChangeData(StateBaseline.FormatStatus(node.Status, node.Missing)).ToData(),
+                    Data = data.ToData(),
                 };
             }
         }

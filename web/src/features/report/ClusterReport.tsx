@@ -33,7 +33,8 @@ export function ClusterReport({ report }: Props) {
         <ReportFigures report={report} />
         {report.unreachableSeconds > 0 && (
           <p className="text-warn">
-            Unreachable for {formatDuration(report.unreachableSeconds)}, which the availability leaves out.
+            Unreachable for {formatDuration(report.unreachableSeconds)}, which counts only against nodes that
+            were off.
           </p>
         )}
         <div className="report-columns">

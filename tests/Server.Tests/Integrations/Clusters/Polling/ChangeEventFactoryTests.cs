@@ -47,6 +47,24 @@ public sealed class ChangeEventFactoryTests
     }
 
     [Fact]
+    public void The_event_of_an_outage_says_when_it_began()
+    {
+        var cluster = new LiveCluster(new("lab", "Lab", false, ClusterOrigin.Configuration), 10);
+        var view = Build(Reading(0, Node("pve1")));
+        view = view with { Header = view.Header with { ObservedAt = Start } };
+        cluster.Publish(view);
+
+        var unreachable = cluster.Publish(view with { Header = view.Header with { UnreachableSince = Start } })!;
+        var offline = EventsOfLastReading(
+            Reading(0, Node("pve1")).WithStatus(("pve1", true)),
+            Reading(120, Node("pve1")).WithStatus(("pve1", false))
+        );
+
+        Assert.Equal(Start, StateChangeData.Read(ChangeEventFactory.Create(unreachable).Single().Data)?.DownSince);
+        Assert.Equal(Start, StateChangeData.Read(offline[0].Data)?.DownSince);
+    }
+
+    [Fact]
     public void A_migration_creates_one_event() =>
         Assert.Equal(
             ["guest.migrated"],

@@ -62,7 +62,42 @@ public sealed class WeeklyReportTests
             new(From.AddHours(6), true),
         ];
 
-        Assert.Equal(TimeSpan.FromHours(3), AvailabilityCalculator.SumOutages(changes, From, From.AddHours(8)));
+        Assert.Equal(
+            [new(From, From.AddHours(1)), new(From.AddHours(6), From.AddHours(8))],
+            AvailabilityCalculator.ListOutages(changes, From, From.AddHours(8))
+        );
+    }
+
+    [Fact]
+    public void An_outage_counts_once_from_the_last_response_and_not_from_its_event()
+    {
+        // Jarvis was restarted during the outage, and reported it again.
+        StatusChange[] changes =
+        [
+            new(From.AddSeconds(76), true) { Since = From },
+            new(From.AddSeconds(100), true) { Since = From.AddSeconds(90) },
+            new(From.AddSeconds(120), false),
+        ];
+        ObservedInterval[] observed = [new(From, From.AddSeconds(480), true)];
+
+        var outage = Assert.Single(AvailabilityCalculator.ListOutages(changes, From, From.AddHours(1)));
+
+        Assert.Equal(TimeSpan.FromMinutes(2), outage.Duration);
+        Assert.Equal(0.75, AvailabilityCalculator.ForNode("a", observed, changes, TimeSpan.FromHours(1)).Availability);
+    }
+
+    [Theory]
+    [InlineData(3, 0.6)]
+    [InlineData(-5, 1)]
+    public void A_node_that_booted_while_the_cluster_was_unreachable_was_off(int bootHour, double expected)
+    {
+        ObservedInterval[] observed = [new(From, From.AddHours(1), true), new(From.AddHours(3), From.AddHours(5), true)];
+        StatusChange[] changes = [new(From.AddHours(3.1), false) { BootedAt = From.AddHours(bootHour) }];
+        var unreachable = new Outage(From.AddHours(1), From.AddHours(3.1));
+
+        var node = AvailabilityCalculator.ForNode("a", observed, changes, TimeSpan.FromHours(5), unreachable);
+
+        Assert.Equal(expected, node.Availability);
     }
 
     [Fact]
@@ -164,7 +199,10 @@ public sealed class WeeklyReportTests
         Assert.Contains("- nas: unknown", lines);
         Assert.Contains($"- tank: 50%, +3 GiB since {From:yyyy-MM-dd HH:mm}\u00a0UTC, full in 40 days", lines);
         Assert.Contains($"- {From:yyyy-MM-dd HH:mm}\u00a0UTC: Lab is unreachable (3 hours)", lines);
-        Assert.Contains("- The cluster was unreachable for 3 hours, which is not counted below.", lines);
+        Assert.Contains(
+            "- The cluster was unreachable for 3 hours, which counts below only for nodes that were off.",
+            lines
+        );
         Assert.Contains("- pve1: 99.99%", lines);
         Assert.Contains("- pve2: 100% (data for 50% of the week)", lines);
         Assert.Contains("- pve3: unknown", lines);
