@@ -12,12 +12,11 @@ import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { Details } from '../../../components/layout/Details.tsx'
 import { guestChangesPath, jobPath } from '../../../lib/routing/paths.ts'
 import { buildPath } from '../../../lib/routing/urlPath.ts'
-import { useSnapshots } from '../../actions/dialogs/queries.ts'
 import { isGuestChange } from '../../actions/guestChangeTools.ts'
 import { JOB_TOOL } from '../../actions/jobs/jobCall.ts'
 import { AllowChangesButton } from '../../actions/permissions/AllowChangesButton.tsx'
 import { cancelToolRun, runTool } from '../../actions/runs/runTool.ts'
-import { useOnToolRunFinished } from '../../actions/runs/useOnToolRunFinished.ts'
+import { useIsSnapshotGone } from '../../actions/runs/useIsSnapshotGone.ts'
 import {
   isRunFailure,
   isRunFinished,
@@ -73,11 +72,8 @@ const EntryButton = ({ label, onClick }: { readonly label: string; readonly onCl
 
 function SnapshotOffer({ run }: { readonly run: ToolRun }) {
   const { guest, cluster } = run.args
-  // A later change, a migration or the expiry can delete the snapshot.
   const vmid = typeof guest === 'number' && typeof cluster === 'string' ? guest : undefined
-  const snapshots = useSnapshots(String(cluster), vmid)
-  useOnToolRunFinished(() => vmid !== undefined && void snapshots.refetch())
-  const isDeleted = snapshots.data?.every(({ name }) => name !== run.snapshot)
+  const isDeleted = useIsSnapshotGone(String(cluster), vmid, run.snapshot)
   const start = (title: string, tool: string, confirmLabel: string) =>
     runTool({ title, tool, confirmLabel, args: { guest, cluster, name: run.snapshot } })
   if (isDeleted) {

@@ -1,9 +1,13 @@
 import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
+import { buildClusterView, buildDelta } from '../../../../tests/support/clusterFixtures.ts'
 import { mockFetch } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { buildPlan } from '../../../../tests/support/toolFixtures.ts'
+import type { TaskView } from '../../../contract/hubs.gen.ts'
 import { setToolRun, type ToolRun, useToolRunStore } from '../../actions/store.ts'
+import { applyDelta, clusterFromView } from '../../clusters/clusterState.ts'
+import { setCluster, useClusterStore } from '../../clusters/store.ts'
 import { TaskTray } from './TaskTray.tsx'
 
 const SNAPSHOTS = 'GET /api/clusters/lab/guests/101/snapshots'
@@ -30,6 +34,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
   cleanup()
   useToolRunStore.setState({ runs: new Map(), dialog: null })
+  useClusterStore.setState(useClusterStore.getInitialState())
 })
 
 it.each([
@@ -131,6 +136,32 @@ it('offers no rollback to a snapshot that is gone', async () => {
   const requests = mockFetch({ [SNAPSHOTS]: { status: 200, body: [] } })
   showRun({ args: { guest: 101, cluster: 'lab' }, snapshot: 'jarvis-1a2b' })
   await waitFor(() => expect(requests).not.toHaveLength(0))
+  await waitFor(() => expect(screen.queryByText('Roll back')).toBeNull())
+})
+
+it.each([
+  ['qmdelsnapshot', { status: 200, body: [] }],
+  ['qmdestroy', { status: 404, body: {} }],
+])('ends the offer of a rollback after a task %s in Proxmox', async (type, response) => {
+  const cluster = clusterFromView(buildClusterView('lab', []), 1)
+  setCluster(cluster)
+  const requests = mockFetch({ [SNAPSHOTS]: [{ status: 200, body: [{ name: 'jarvis-1a2b' }] }, response] })
+  showRun({ args: { guest: 101, cluster: 'lab' }, snapshot: 'jarvis-1a2b' })
+  await screen.findByText('Roll back')
+  await waitFor(() => expect(requests).not.toHaveLength(0))
+  const at = '2026-01-31T12:00:00Z'
+  const task: TaskView = {
+    upid: 'UPID:pve1:1',
+    node: 'pve1',
+    type,
+    target: '101',
+    user: 'root@pam',
+    startedAt: at,
+    endedAt: at,
+    state: 'ok',
+    exitStatus: 'OK',
+  }
+  act(() => setCluster(applyDelta(cluster, buildDelta({ tasks: [task] }), 2)))
   await waitFor(() => expect(screen.queryByText('Roll back')).toBeNull())
 })
 

@@ -5,6 +5,7 @@ import type { GuestUpdate, GuestUpdateState } from '../../../contract/rest.gen.t
 import { formatTimestamp } from '../../../lib/format.ts'
 import { useActionsBlocked } from '../../actions/permissions/useActionsBlocked.ts'
 import { runTool } from '../../actions/runs/runTool.ts'
+import { useIsSnapshotGone } from '../../actions/runs/useIsSnapshotGone.ts'
 import { useHasRole } from '../../auth/store.ts'
 
 const states: Readonly<Record<GuestUpdateState, { label: string; tone: BadgeTone }>> = {
@@ -68,7 +69,9 @@ export function GuestUpdateBadge({ update }: { readonly update: GuestUpdate }) {
 function RollBackButton({ update }: { readonly update: GuestUpdate }) {
   const { cluster, vmid, name, snapshot, state } = update
   const blockedReason = useActionsBlocked()
-  if (!useHasRole('operator') || !snapshot || !UNDOABLE.includes(state)) {
+  const isOffered = useHasRole('operator') && Boolean(snapshot) && UNDOABLE.includes(state)
+  const isGone = useIsSnapshotGone(cluster, isOffered ? vmid : undefined, snapshot ?? null)
+  if (!isOffered || isGone) {
     return null
   }
   const rollBack = () =>
