@@ -47,11 +47,7 @@ internal static class Product
         string[] args,
         TextWriter output,
         Action<WebApplicationBuilder>? configure = null
-    )
-    {
-        AppDbContext.StartWarmUp();
-        return await BuildAsync(HostingSetup.CreateBuilder(args), output, configure);
-    }
+    ) => await BuildAsync(HostingSetup.CreateBuilder(args), output, configure);
 
     /// <summary>Builds the application from a builder whose configuration sources are already set up.</summary>
     public static async Task<WebApplication?> BuildAsync(

@@ -105,7 +105,6 @@ internal sealed class TestServer : IAsyncDisposable
         args.AddRange((settings ?? []).Select(s => $"--{s.Key}={s.Value}"));
         using var startupOutput = new StringWriter();
         var (log, consoleOutput) = (new LogLines(), new CapturingTextWriter());
-        AppDbContext.StartWarmUp();
         var appBuilder = HostingSetup.CreateBuilder([.. args]);
         if (sharesClockWithDemo)
         {

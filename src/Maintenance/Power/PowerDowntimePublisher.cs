@@ -39,7 +39,7 @@ internal sealed class PowerDowntimePublisher(
     public Task StartingAsync(CancellationToken cancellationToken)
     {
         sequences.Changed += Publish;
-        settings.Changed += Publish;
+        settings.Changed += _ => Publish();
         runs.Changed += Publish;
         _ = clusters.Subscribe(_ => Publish());
         return RunStepAsync(TickAsync, cancellationToken);

@@ -1,10 +1,8 @@
-using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Maintenance.Power;
 
@@ -20,81 +18,50 @@ internal sealed record PowerSettings(
 /// Stores and caches the <see cref="PowerSettings"/> of each cluster. A method that needs the database throws
 /// <see cref="DbException"/> while it is unavailable.
 /// </summary>
-internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IDelegatedAccess, IGuestData
+internal sealed class PowerSettingsStore(Documents<PowerSettings> documents) : IDelegatedAccess
 {
-    private ConcurrentDictionary<string, PowerSettings>? _cache;
-
-    public event Action? Changed;
-
-    public string Description => "The power plan and the shutdown order";
-
-    /// <summary>A standing approval must not pass to another cluster with the same key.</summary>
-    public bool IsDeletedOnAdd => true;
-
-    /// <summary>False until the settings have been read.</summary>
-    public bool HasNoPlans => Volatile.Read(ref _cache)?.Values.All(settings => settings.Plan is null) is true;
-
-    public async Task<List<PowerSettings>> ListAsync(CancellationToken cancellationToken) =>
-        [.. (await LoadAsync(cancellationToken)).Values];
-
-    public async Task<PowerSettings> GetAsync(string cluster, CancellationToken cancellationToken) =>
-        Get(await LoadAsync(cancellationToken), cluster);
-
-    /// <summary>Returns null without a plan, and until the settings have been read.</summary>
-    public StoredPowerPlan? FindCachedPlan(string cluster) =>
-        Volatile.Read(ref _cache)?.GetValueOrDefault(cluster)?.Plan;
-
-    /// <summary>Returns null without a power cut, and until the settings have been read.</summary>
-    public PowerOutage? FindCachedOutage(string cluster) =>
-        Volatile.Read(ref _cache)?.GetValueOrDefault(cluster)?.Outage;
-
-    /// <summary>Applies a change, which can be evaluated twice. Writes nothing if the settings stay the same.</summary>
-    public async Task<PowerSettings> UpdateAsync(string cluster, Func<PowerSettings, PowerSettings> change)
+    public static readonly DocumentKind<PowerSettings> Kind = new("power-settings", PowerSettingsJson.Default.PowerSettings)
     {
-        var cache = await LoadAsync(CancellationToken.None);
-        var current = Get(cache, cluster);
-        if (change(current) == current)
-        {
-            return current;
-        }
+        Id = settings => settings.Cluster,
+        Default = cluster => new(cluster, new()),
+        IsEditable = true,
+        Cluster = settings => settings.Cluster,
+        ClusterLabel = "The power plan and the shutdown order",
+        // A standing approval must not pass to another cluster with the same key.
+        IsDeletedOnAdd = true,
+        WithoutGuest = (settings, guest) => settings with { Shutdown = Without(settings.Shutdown, guest.Vmid) },
+        GuestLabel = _ => "Its place in the shutdown order",
+    };
 
-        var saved = await db.WriteAsync(
-            context =>
-            {
-                var changed = change(Get(cache, cluster));
-                var document = JsonSerializer.Serialize(changed, PowerSettingsJson.Default.PowerSettings);
-                context.Upsert(new PowerSettingsEntity { Cluster = cluster, Document = document });
-                return cache[cluster] = changed;
-            },
-            CancellationToken.None
-        );
-        Changed?.Invoke();
-        return saved;
+    public event Action<DocumentChange<PowerSettings>>? Changed
+    {
+        add => documents.Changed += value;
+        remove => documents.Changed -= value;
     }
 
-    void IClusterData.DeleteRows(AppDbContext context, string key) =>
-        context.Set<PowerSettingsEntity>().Where(e => e.Cluster == key).ExecuteDelete();
+    /// <summary>False while the settings cannot be read.</summary>
+    public bool HasNoPlans => documents.ListCached()?.All(settings => settings.Plan is null) is true;
 
-    async Task IClusterData.OnDeletedAsync(string key) =>
-        (await LoadAsync(CancellationToken.None)).TryRemove(key, out _);
+    public async Task<List<PowerSettings>> ListAsync(CancellationToken cancellationToken) =>
+        [.. await documents.ListAsync(cancellationToken)];
 
-    async Task<IReadOnlyList<GuestDataItem>> IGuestData.DescribeAsync(
-        GuestKey guest,
-        CancellationToken cancellationToken
-    ) =>
-        Names((await GetAsync(guest.Cluster, cancellationToken)).Shutdown, guest.Vmid)
-            ? [new("Its place in the shutdown order")]
-            : [];
+    public Task<PowerSettings> GetAsync(string cluster, CancellationToken cancellationToken) =>
+        documents.GetAsync(cluster, cancellationToken);
 
-    Task IGuestData.DeleteAsync(GuestKey guest, CancellationToken cancellationToken) =>
-        UpdateAsync(guest.Cluster, settings =>
-            Names(settings.Shutdown, guest.Vmid)
-                ? settings with
-                {
-                    Shutdown = Without(settings.Shutdown, guest.Vmid),
-                }
-                : settings
-        );
+    /// <summary>Returns null without a plan, and while the settings cannot be read.</summary>
+    public StoredPowerPlan? FindCachedPlan(string cluster) => documents.FindCached(cluster)?.Plan;
+
+    /// <summary>Returns null without a power cut, and while the settings cannot be read.</summary>
+    public PowerOutage? FindCachedOutage(string cluster) => documents.FindCached(cluster)?.Outage;
+
+    /// <summary>
+    /// Applies a change, which can be evaluated twice. If the settings stay the same, it needs no writable database.
+    /// </summary>
+    public async Task<PowerSettings> UpdateAsync(string cluster, Func<PowerSettings, PowerSettings> change)
+    {
+        var current = await GetAsync(cluster, CancellationToken.None);
+        return change(current) == current ? current : (await documents.UpdateAsync(cluster, change, CancellationToken.None))!;
+    }
 
     /// <summary>A later account with the same name must not revive the approval.</summary>
     Task IAccountData.OnDeletedAsync(string userName) =>
@@ -115,54 +82,30 @@ internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IDelegatedAcc
             $"The role or scope of {change.User} was changed."
         );
 
-    private async Task DisablePlansAsync(Func<StoredPowerPlan, bool> isAffected, string reason)
-    {
-        foreach (var cluster in (await LoadAsync(CancellationToken.None)).Keys)
-        {
-            await UpdateAsync(cluster, settings =>
+    private Task DisablePlansAsync(Func<StoredPowerPlan, bool> isAffected, string reason) =>
+        documents.UpdateAllAsync(
+            settings =>
                 settings.Plan is { DisabledReason: null } plan && isAffected(plan)
                     ? settings with
                     {
                         Plan = plan with { DisabledReason = $"{reason} Set up the power plan again." },
                     }
-                    : settings
-            );
-        }
-    }
-
-    private static bool Names(ShutdownSettings shutdown, int vmid) =>
-        shutdown.Stages?.Any(stage => stage.Contains(vmid)) is true;
+                    : settings,
+            CancellationToken.None
+        );
 
     private static ShutdownSettings Without(ShutdownSettings shutdown, int vmid)
     {
-        List<int[]> stages =
-        [
-            .. shutdown.Stages!.Select(stage => stage.Except([vmid]).ToArray()).Where(stage => stage.Length > 0),
-        ];
-        return shutdown with { Stages = stages.Count == 0 ? null : stages };
-    }
-
-    private static PowerSettings Get(ConcurrentDictionary<string, PowerSettings> cache, string cluster) =>
-        cache.GetValueOrDefault(cluster) ?? new(cluster, new());
-
-    private async Task<ConcurrentDictionary<string, PowerSettings>> LoadAsync(CancellationToken cancellationToken)
-    {
-        if (Volatile.Read(ref _cache) is { } cache)
+        if (shutdown.Stages?.Any(stage => stage.Contains(vmid)) is not true)
         {
-            return cache;
+            return shutdown;
         }
 
-        var documents = await db.ReadAsync(
-            context => context.Set<PowerSettingsEntity>().Select(e => e.Document).ToList(),
-            cancellationToken
-        );
-        var loaded = new ConcurrentDictionary<string, PowerSettings>(
-            documents
-                .Select(document => JsonSerializer.Deserialize(document, PowerSettingsJson.Default.PowerSettings)!)
-                .ToDictionary(settings => settings.Cluster),
-            StringComparer.Ordinal
-        );
-        return Interlocked.CompareExchange(ref _cache, loaded, null) ?? loaded;
+        List<int[]> stages =
+        [
+            .. shutdown.Stages.Select(stage => stage.Except([vmid]).ToArray()).Where(stage => stage.Length > 0),
+        ];
+        return shutdown with { Stages = stages.Count == 0 ? null : stages };
     }
 }
 

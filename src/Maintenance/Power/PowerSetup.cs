@@ -9,9 +9,8 @@ internal static class PowerSetup
     {
         builder
             .Services.AddClusterData<PowerSequenceStore>()
-            .AddClusterData<PowerSettingsStore>()
+            .AddDocuments(PowerSettingsStore.Kind)
             .AddAccountData<PowerSettingsStore>()
-            .AddGuestData<PowerSettingsStore>()
             .AddSingleton<PowerSessionServices>()
             .AddSingleton<PowerReporter>()
             .AddSingleton<CephPowerSteps>()

@@ -69,14 +69,7 @@ internal sealed class GuestMonitoringCleanup(
     public async Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken)
     {
         await checks.DeleteAsync(check => BelongsTo(check, guest), cancellationToken);
-        var current = await settings.ReadAsync(cancellationToken);
-        var key = GetThresholdKey(guest);
-        if (current.Targets.ContainsKey(key))
-        {
-            var remaining = current.Targets.Where(target => target.Key != key).ToDictionary();
-            await settings.SaveAsync(current with { Targets = remaining }, Actor, cancellationToken);
-        }
-
+        await settings.RemoveTargetAsync(GetThresholdKey(guest), Actor, cancellationToken);
         await RevokeAsync(guest, cancellationToken);
         string target = ResourceRef.Guest(guest.Vmid);
         await alerts.CloseDeletedGuestAsync(guest.Cluster, target, cancellationToken);

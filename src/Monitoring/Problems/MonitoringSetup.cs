@@ -19,7 +19,7 @@ internal static class MonitoringSetup
             .ValidateDataAnnotations()
             .ValidateOnStart();
         builder.Services.AddSingleton(s => new MonitorSettingsStore(
-            s.GetRequiredService<AppDb>(),
+            s.GetRequiredService<Documents<MonitorSettings>>(),
             s.GetRequiredService<EventLog>(),
             s.GetRequiredService<IConfiguration>().GetSection(LimitOptions.Section[..^2]).Get<List<LimitOptions>>()
                 ?? []
@@ -28,7 +28,7 @@ internal static class MonitoringSetup
             .Services.AddSingleton(checks)
             .AddSingleton<RecordMigration>()
             .AddSingleton<AlertStore>()
-            .AddClusterData<MonitorSettingsStore>()
+            .AddDocuments(MonitorSettingsStore.Kind, (s, _) => s.GetRequiredService<MonitorSettingsStore>().Configured)
             .AddSingleton<JournalReader>()
             .AddSingleton<GuestStopAnalyzer>()
             .AddSingleton<GuestAgentTracker>()

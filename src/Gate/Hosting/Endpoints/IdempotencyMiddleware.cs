@@ -83,7 +83,8 @@ internal sealed class IdempotencyMiddleware(RequestDelegate next, TimeProvider t
         }
 
         var length = request.HasJsonContentType() ? null : request.ContentLength;
-        return $"{request.Method} {request.GetEncodedPathAndQuery()} {length} {Convert.ToHexString(content)}";
+        var version = request.Headers.IfMatch;
+        return $"{request.Method} {request.GetEncodedPathAndQuery()} {version} {length} {Convert.ToHexString(content)}";
     }
 
     private static bool IsStreamed(HttpContext context) =>
@@ -108,6 +109,7 @@ internal sealed class IdempotencyMiddleware(RequestDelegate next, TimeProvider t
         context.Response.StatusCode = response.Status;
         context.Response.ContentType = response.ContentType;
         context.Response.Headers.Location = response.Location;
+        context.Response.Headers.ETag = response.ETag;
         if (response.Body.Length > 0)
         {
             await context.Response.Body.WriteAsync(response.Body, context.RequestAborted);
@@ -137,7 +139,10 @@ internal sealed class IdempotencyMiddleware(RequestDelegate next, TimeProvider t
             (response.Body, context.RequestAborted) = (stream, aborted);
         }
 
-        return new(response.StatusCode, response.ContentType, response.Headers.Location, buffer.ToArray());
+        return new(response.StatusCode, response.ContentType, response.Headers.Location, buffer.ToArray())
+        {
+            ETag = response.Headers.ETag,
+        };
     }
 
     private Entry GetOrAdd((Guid?, string, string) id, Entry entry)
@@ -179,7 +184,10 @@ internal sealed class IdempotencyMiddleware(RequestDelegate next, TimeProvider t
     }
 
     /// <summary>The body is null if it was streamed.</summary>
-    private sealed record StoredResponse(int Status, string? ContentType, string? Location, byte[]? Body);
+    private sealed record StoredResponse(int Status, string? ContentType, string? Location, byte[]? Body)
+    {
+        public string? ETag { get; init; }
+    }
 
     private sealed class Entry(string requestHash, long startedAt)
     {

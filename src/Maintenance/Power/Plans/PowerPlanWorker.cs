@@ -33,7 +33,7 @@ internal sealed class PowerPlanWorker(
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        settingsStore.Changed += Wake;
+        settingsStore.Changed += _ => Wake();
         return base.StartAsync(cancellationToken);
     }
 

@@ -123,23 +123,20 @@ internal static class AlertsApi
 
     private static async Task<Ok<SettingsPage>> ReadSettingsAsync(
         MonitorSettingsStore store,
+        VersionHeaders versions,
         CancellationToken cancellationToken
-    ) => TypedResults.Ok(CreateSettingsPage(await store.ReadAsync(cancellationToken)));
+    ) => TypedResults.Ok(CreateSettingsPage(versions.SendETag(await store.ReadVersionedAsync(cancellationToken))));
 
     private static async Task<Results<Ok<SettingsPage>, ProblemHttpResult>> ChangeSettingsAsync(
         MonitorSettings settings,
         MonitorSettingsStore store,
+        VersionHeaders versions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
     {
-        if (settings.Validate() is { } error)
-        {
-            return ApiError.BadRequest("LIMIT_REFUSED", error).ToProblem();
-        }
-
-        await store.SaveAsync(settings, user.Identity!.Name!, cancellationToken);
-        return TypedResults.Ok(CreateSettingsPage(settings));
+        var saved = await store.PutAsync(settings, versions.IfMatch, user.Identity!.Name!, cancellationToken);
+        return saved.Failed ? saved.Error.ToProblem() : TypedResults.Ok(CreateSettingsPage(versions.SendETag(saved.Value)));
     }
 
     private static async Task<Results<Ok<ThresholdReplayResult>, ProblemHttpResult>> ReplayAsync(

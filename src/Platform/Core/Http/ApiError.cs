@@ -15,6 +15,9 @@ internal sealed record ApiError(int Status, string Code, string Detail, IReadOnl
     /// <summary>The message without its target, for a list that shows the same error of many targets once.</summary>
     public string? GeneralDetail { get; init; }
 
+    /// <summary>Set if a save was refused because its form was stale.</summary>
+    public EditConflict? EditConflict { get; init; }
+
     public static ApiError Forbidden(string code, string detail) => new(StatusCodes.Status403Forbidden, code, detail);
 
     public static ApiError Unavailable(string code, string detail) =>
@@ -35,6 +38,12 @@ internal sealed record ApiError(int Status, string Code, string Detail, IReadOnl
         if (FixCommands is not null)
         {
             extensions["fixCommands"] = FixCommands;
+        }
+
+        if (EditConflict is not null)
+        {
+            extensions["changedFields"] = EditConflict.ChangedFields;
+            extensions["currentVersion"] = EditConflict.CurrentVersion;
         }
 
         return TypedResults.Problem(Detail, statusCode: Status, title: Title, extensions: extensions);

@@ -41,6 +41,7 @@ internal static class OpenApiSetup
         builder.Services.Configure<OpenApiOptions>(DocumentName, options =>
         {
             options.AddSchemaTransformer(new PropertySchemaTransformer());
+            options.AddOperationTransformer(new VersionHeadersTransformer());
             options.AddDocumentTransformer(new EnumSchemaTransformer());
             options.AddDocumentTransformer(new JsonElementSchemaTransformer());
             options.AddDocumentTransformer(new ResponseSchemaTransformer());

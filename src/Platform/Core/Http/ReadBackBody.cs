@@ -86,9 +86,11 @@ internal sealed record ReadBackBody(JsonElement Body, JsonTypeInfo? ReadType)
         return JsonElement.Parse(fields.ToJsonString());
     }
 
+    // A client that does not use versions may drop that field.
     private static bool IsWhole(JsonTypeInfo type, List<string> names) =>
         BodyFields
             .ListFields(type)
+            .Where(field => field.Name != "version")
             .All(field => names.Contains(field.Name) || PropertySchemaTransformer.IsWrittenConditionally(field));
 
     private static string GetPath(RouteEndpoint endpoint) =>

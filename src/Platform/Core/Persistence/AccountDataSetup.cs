@@ -1,4 +1,6 @@
-using Microsoft.EntityFrameworkCore;
+using System.Diagnostics.CodeAnalysis;
+using Dapper;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Jarvis.Platform.Core;
@@ -6,12 +8,12 @@ namespace Jarvis.Platform.Core;
 internal static class AccountDataSetup
 {
     /// <summary>Registers a table whose rows are deleted together with the account that owns them.</summary>
-    public static IHostApplicationBuilder AddPersonalTable<TEntity>(this IHostApplicationBuilder builder)
-        where TEntity : class, IUserOwned
-    {
-        builder.Services.AddSingleton<IAccountData>(new PersonalTable<TEntity>());
-        return builder;
-    }
+    /// <param name="services">The services.</param>
+    /// <param name="deleteSql">A constant statement with the parameter <c>@userName</c>.</param>
+    public static IServiceCollection AddPersonalTable(
+        this IServiceCollection services,
+        [ConstantExpected] string deleteSql
+    ) => services.AddSingleton<IAccountData>(new PersonalTable(deleteSql));
 
     /// <summary>Registers a singleton that deletes or disowns its own data when an account is deleted.</summary>
     public static IServiceCollection AddAccountData<TService>(this IServiceCollection services)
@@ -21,10 +23,9 @@ internal static class AccountDataSetup
         return services.AddSingleton<IAccountData>(provider => provider.GetRequiredService<TService>());
     }
 
-    private sealed class PersonalTable<TEntity> : IAccountData
-        where TEntity : class, IUserOwned
+    private sealed class PersonalTable(string deleteSql) : IAccountData
     {
-        public void DeleteRows(AppDbContext context, string userName) =>
-            context.Set<TEntity>().Where(row => row.UserName == userName).ExecuteDelete();
+        public void DeleteRows(SqliteConnection connection, string userName) =>
+            connection.Execute(deleteSql, new { userName });
     }
 }

@@ -32,13 +32,13 @@ public sealed partial class AppDb(
     };
     private readonly SemaphoreSlim _writeLock = new(1, 1);
 
-    /// <summary>Idle contexts with read-only connections. Creating one takes longer than most reads.</summary>
-    private readonly ConcurrentBag<AppDbContext> _readers = [];
+    /// <summary>Idle read-only connections. Opening one takes longer than most reads.</summary>
+    private readonly ConcurrentBag<AppDbReader> _readers = [];
     private IDisposable? _folderLock;
     private DateTime _checkpointedWriteTime;
     private bool _disposed;
     private SqliteConnection? _writer;
-    private AppDbContext? _writeContext;
+    private AppDbTransaction? _transaction;
     private volatile string? _unavailableReason = "The database has not been opened yet.";
     private volatile string? _writeError;
 
@@ -48,28 +48,16 @@ public sealed partial class AppDb(
     /// <summary>Why the database is unavailable; null if it is available.</summary>
     public string? UnavailableReason => _unavailableReason;
 
+    /// <summary>The running write. Use it only inside the function that was passed to <see cref="WriteAsync{T}"/>.</summary>
+    internal AppDbTransaction Transaction =>
+        _transaction ?? throw new InvalidOperationException("Call this inside AppDb.WriteAsync.");
+
     /// <summary>Reads synchronously on the calling thread, as SQLite always does. Never waits for a write.</summary>
     /// <exception cref="DbException">The file cannot be read.</exception>
-    public Task<T> ReadAsync<T>(Func<AppDbContext, T> read, CancellationToken cancellationToken)
+    public Task<T> ReadAsync<T>(Func<SqliteConnection, T> read, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        ThrowIfUnusable();
-        if (!_readers.TryTake(out var context))
-        {
-            context = new(_file.OpenReader(), ownsConnection: true);
-        }
-
-        try
-        {
-            var result = read(context);
-            _readers.Add(context);
-            return Task.FromResult(result);
-        }
-        catch
-        {
-            context.Dispose();
-            throw;
-        }
+        return Task.FromResult(Read(read));
     }
 
     /// <summary>
@@ -77,20 +65,29 @@ public sealed partial class AppDb(
     /// depends only on the database. Callers share that result, and must not change it.
     /// </summary>
     /// <exception cref="DbException">The file cannot be read.</exception>
-    public Task<T> ReadCachedAsync<T>(Func<AppDbContext, T> read, CancellationToken cancellationToken) =>
-        ReadAsync(context => context.ReadIfChanged(read), cancellationToken);
-
-    /// <summary>Runs a write in a transaction, one caller at a time. An exception rolls it back.</summary>
-    /// <exception cref="DbException">The file cannot be written, or a row violates a constraint.</exception>
-    public async Task<T> WriteAsync<T>(Func<AppDbContext, T> write, CancellationToken cancellationToken)
+    public Task<T> ReadCachedAsync<T>(Func<SqliteConnection, T> read, CancellationToken cancellationToken)
     {
+        cancellationToken.ThrowIfCancellationRequested();
+        return Task.FromResult(UseReader(reader => reader.ReadIfChanged(read)));
+    }
+
+    /// <summary>
+    /// Runs a write, one caller at a time. All statements on the connection are in one transaction, which an exception
+    /// rolls back.
+    /// </summary>
+    /// <exception cref="DbException">The file cannot be written, or a row violates a constraint.</exception>
+    public async Task<T> WriteAsync<T>(Func<SqliteConnection, T> write, CancellationToken cancellationToken)
+    {
+        var transaction = new AppDbTransaction();
+        T result;
         await _writeLock.WaitAsync(cancellationToken);
         try
         {
             ObjectDisposedException.ThrowIf(_disposed, this);
             ThrowIfUnusable();
-            _writeContext ??= new(_writer!);
-            return _writeContext.RunInTransaction(write);
+            _transaction = transaction;
+            result = _writer!.RunInTransaction(write);
+            transaction.RunCommitActions();
         }
         catch (Exception e)
         {
@@ -99,23 +96,24 @@ public sealed partial class AppDb(
                 _writeError = cause;
             }
 
-            // The context may still refer to a transaction that SQLite has already rolled back.
-            _writeContext?.Dispose();
-            _writeContext = null;
             throw;
         }
         finally
         {
+            _transaction = null;
             _writeLock.Release();
         }
+
+        transaction.RunNotifications();
+        return result;
     }
 
     /// <inheritdoc cref="WriteAsync{T}"/>
-    public Task WriteAsync(Action<AppDbContext> write, CancellationToken cancellationToken) =>
+    public Task WriteAsync(Action<SqliteConnection> write, CancellationToken cancellationToken) =>
         WriteAsync(
-            context =>
+            connection =>
             {
-                write(context);
+                write(connection);
                 return true;
             },
             cancellationToken
@@ -143,8 +141,6 @@ public sealed partial class AppDb(
         {
             if (!_disposed && _writer is not null)
             {
-                _writeContext?.Dispose();
-                _writeContext = null;
                 _writer.Dispose();
                 _file.Checkpoint();
             }
@@ -168,6 +164,9 @@ public sealed partial class AppDb(
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
+    /// <inheritdoc cref="ReadAsync{T}"/>
+    internal T Read<T>(Func<SqliteConnection, T> read) => UseReader(reader => read(reader.Connection));
+
     /// <summary>Checkpoints the database if necessary, or tries to open it if it is unavailable.</summary>
     internal void Maintain()
     {
@@ -179,6 +178,27 @@ public sealed partial class AppDb(
         else
         {
             TryOpen();
+        }
+    }
+
+    private T UseReader<T>(Func<AppDbReader, T> read)
+    {
+        ThrowIfUnusable();
+        if (!_readers.TryTake(out var reader))
+        {
+            reader = new(_file.OpenReader());
+        }
+
+        try
+        {
+            var result = read(reader);
+            _readers.Add(reader);
+            return result;
+        }
+        catch
+        {
+            reader.Dispose();
+            throw;
         }
     }
 

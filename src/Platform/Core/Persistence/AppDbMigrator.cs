@@ -1,18 +1,13 @@
+using Dapper;
 using Microsoft.Data.Sqlite;
-using Microsoft.EntityFrameworkCore.Infrastructure;
-using Microsoft.EntityFrameworkCore.Migrations;
 
 namespace Jarvis.Platform.Core;
 
-/// <summary>Creates <c>jarvis.db</c>, adopts a database from before EF Core, and applies the EF Core migrations.</summary>
-/// <remarks>
-/// <c>Database.Migrate()</c> is not used: it builds two models even if nothing is pending, commits a table rebuild in
-/// several transactions, and leaves a lock row after a crash that blocks every later start. The SQL of each migration
-/// is generated in advance and embedded, so that a start builds no model for it.
-/// </remarks>
+/// <summary>Creates <c>jarvis.db</c>, and applies and records the SQL files in the folder <c>Migrations</c>.</summary>
 internal static class AppDbMigrator
 {
-    public const string HistoryTable = HistoryRepository.DefaultTableName;
+    /// <summary>The name is part of the stored format: earlier releases read this table to refuse a newer database.</summary>
+    public const string HistoryTable = "__EFMigrationsHistory";
 
     /// <summary>The schema name under which the number of applied migrations is reported.</summary>
     public const string VersionName = "migrations";
@@ -22,7 +17,7 @@ internal static class AppDbMigrator
     private const string BaselineResource = "Baseline.sql";
     private const string ScriptPrefix = "migration/";
 
-    /// <summary>The first migration, as the steps of the schemas that were versioned separately before EF Core.</summary>
+    /// <summary>The first migration, as the steps of the schemas that the first release versioned separately.</summary>
     public static IReadOnlyList<Schema> Baseline { get; } = ReadBaseline();
 
     /// <summary>All migrations, oldest first.</summary>
@@ -43,23 +38,28 @@ internal static class AppDbMigrator
 
         // A table rebuild drops the old table, which must not cascade. The pragma has no effect inside a transaction.
         connection.Run("PRAGMA foreign_keys = OFF");
-        using (var transaction = connection.BeginTransaction(deferred: false))
+        connection.RunInTransaction(_ =>
         {
             foreach (var migration in pending)
             {
                 if (migration == migrations[0])
                 {
-                    ApplyBaseline(connection, migration.Id, time);
+                    ApplyBaseline(connection, time);
                 }
                 else
                 {
                     connection.Run(migration.Script);
                 }
+
+                // The scripts up to format 5 record themselves.
+                connection.Execute(
+                    $"INSERT OR IGNORE INTO {HistoryTable} VALUES (@id, @version)",
+                    new { id = migration.Id, version = ProductVersion.Text }
+                );
             }
 
-            transaction.Commit();
-        }
-
+            return true;
+        });
         connection.Run("PRAGMA foreign_keys = ON");
     }
 
@@ -77,32 +77,16 @@ internal static class AppDbMigrator
     }
 
     /// <summary>Returns the IDs of the migrations that a database has recorded.</summary>
-    public static List<string> ReadApplied(SqliteConnection connection)
-    {
-        List<string> applied = [];
-        if (connection.HasTable(HistoryTable))
-        {
-            using var command = connection.Command($"SELECT MigrationId FROM {HistoryTable}");
-            using var reader = command.ExecuteReader();
-            while (reader.Read())
-            {
-                applied.Add(reader.GetString(0));
-            }
-        }
+    public static List<string> ReadApplied(SqliteConnection connection) =>
+        connection.HasTable(HistoryTable)
+            ? connection.Query<string>($"SELECT MigrationId FROM {HistoryTable}").ToList()
+            : [];
 
-        return applied;
-    }
-
-    private static void ApplyBaseline(SqliteConnection connection, string id, TimeProvider time)
+    private static void ApplyBaseline(SqliteConnection connection, TimeProvider time)
     {
         SchemaMigrator.RunMissingSteps(connection, Baseline, time);
-        connection.Run(
-            $"""
-            CREATE TABLE IF NOT EXISTS {HistoryTable} (MigrationId TEXT NOT NULL PRIMARY KEY, ProductVersion TEXT NOT NULL);
-            INSERT INTO {HistoryTable} VALUES ($0, $1)
-            """,
-            id,
-            ProductInfo.GetVersion()
+        connection.Execute(
+            $"CREATE TABLE IF NOT EXISTS {HistoryTable} (MigrationId TEXT NOT NULL PRIMARY KEY, ProductVersion TEXT NOT NULL)"
         );
     }
 
@@ -134,5 +118,5 @@ internal static class AppDbMigrator
 }
 
 /// <param name="Id">The ID in the migration history.</param>
-/// <param name="Script">The SQL that applies the migration and, except for the baseline, records it.</param>
+/// <param name="Script">The SQL that applies the migration.</param>
 internal sealed record AppDbMigration(string Id, string Script);

@@ -1,4 +1,6 @@
-using Microsoft.EntityFrameworkCore;
+using System.Diagnostics.CodeAnalysis;
+using Dapper;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Jarvis.Platform.Core;
@@ -7,10 +9,13 @@ internal static class ClusterDataSetup
 {
     /// <summary>Registers a table whose rows are deleted with their cluster.</summary>
     /// <param name="services">The services.</param>
+    /// <param name="deleteSql">A constant statement with the parameter <c>@cluster</c>.</param>
     /// <param name="description">See <see cref="IClusterData.Description"/>.</param>
-    public static IServiceCollection AddClusterTable<TEntity>(this IServiceCollection services, string? description)
-        where TEntity : class, IClusterOwned =>
-        services.AddSingleton<IClusterData>(new ClusterTable<TEntity>(description));
+    public static IServiceCollection AddClusterTable(
+        this IServiceCollection services,
+        [ConstantExpected] string deleteSql,
+        string? description
+    ) => services.AddSingleton<IClusterData>(new ClusterTable(deleteSql, description));
 
     /// <summary>Registers a singleton that deletes its own data when a cluster is removed.</summary>
     public static IServiceCollection AddClusterData<TService>(this IServiceCollection services)
@@ -20,12 +25,11 @@ internal static class ClusterDataSetup
         return services.AddSingleton<IClusterData>(provider => provider.GetRequiredService<TService>());
     }
 
-    private sealed class ClusterTable<TEntity>(string? description) : IClusterData
-        where TEntity : class, IClusterOwned
+    private sealed class ClusterTable(string deleteSql, string? description) : IClusterData
     {
         public string? Description => description;
 
-        public void DeleteRows(AppDbContext context, string key) =>
-            context.Set<TEntity>().Where(row => row.Cluster == key).ExecuteDelete();
+        public void DeleteRows(SqliteConnection connection, string key) =>
+            connection.Execute(deleteSql, new { cluster = key });
     }
 }

@@ -1,10 +1,6 @@
-namespace Jarvis.Platform.Core;
+using Microsoft.Data.Sqlite;
 
-/// <summary>An entity that belongs to a user account.</summary>
-public interface IUserOwned
-{
-    string UserName { get; }
-}
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Data that is deleted or disowned with its account, so that a later account with the same name does not inherit it.
@@ -17,7 +13,7 @@ public interface IUserOwned
 internal interface IAccountData
 {
     /// <summary>Deletes or disowns the rows in <c>jarvis.db</c>, in the transaction of the deletion and before the account.</summary>
-    void DeleteRows(AppDbContext context, string userName) { }
+    void DeleteRows(SqliteConnection connection, string userName) { }
 
     /// <summary>Deletes or disowns other state, after the deletion is committed and the sessions have ended.</summary>
     Task OnDeletedAsync(string userName) => Task.CompletedTask;

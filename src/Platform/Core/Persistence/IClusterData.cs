@@ -1,10 +1,6 @@
-namespace Jarvis.Platform.Core;
+using Microsoft.Data.Sqlite;
 
-/// <summary>An entity that belongs to a cluster.</summary>
-internal interface IClusterOwned
-{
-    string Cluster { get; }
-}
+namespace Jarvis.Platform.Core;
 
 /// <summary>
 /// Data that is deleted with its cluster, so that a later cluster with the same key does not inherit it. Register it with
@@ -31,7 +27,7 @@ internal interface IClusterData
     bool IsDeletedOnDemoStart => false;
 
     /// <summary>Deletes the rows in <c>jarvis.db</c>, in the transaction of the removal. Can run twice.</summary>
-    void DeleteRows(AppDbContext context, string key) { }
+    void DeleteRows(SqliteConnection connection, string key) { }
 
     /// <summary>Deletes files and cached state, once the cluster is no longer monitored.</summary>
     Task OnDeletedAsync(string key) => Task.CompletedTask;

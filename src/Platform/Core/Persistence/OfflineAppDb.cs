@@ -1,52 +1,57 @@
 using System.Data.Common;
-using System.Text.RegularExpressions;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Platform.Core;
 
 /// <summary>
-/// Gives commands access to <c>jarvis.db</c> without a server. Never migrates: only the server does, after a backup.
+/// Gives commands access to <c>jarvis.db</c> without a server. Never migrates the file: only the server does, after a
+/// backup.
 /// </summary>
-internal static partial class OfflineAppDb
+internal static class OfflineAppDb
 {
+    /// <summary>Reads the data in the current format. An earlier format is migrated in a copy in memory.</summary>
     /// <exception cref="DbException">The file cannot be read.</exception>
-    public static T Read<T>(DataFolder folder, Func<AppDbContext, T> read) =>
+    public static T Read<T>(DataFolder folder, Func<SqliteConnection, T> read) =>
         DatabaseInspector.Read(folder.File(AppDb.Name), connection =>
         {
-            using var context = new AppDbContext(connection);
-            return read(context);
+            if (!HasEarlierFormat(connection))
+            {
+                return read(connection);
+            }
+
+            using var copy = new SqliteConnection("Data Source=:memory:");
+            copy.Open();
+            connection.BackupDatabase(copy);
+            AppDbMigrator.Migrate(copy, AppDbMigrator.Migrations, TimeProvider.System);
+            return read(copy);
         });
 
-    /// <summary>Runs a write in a transaction.</summary>
+    /// <summary>Runs a write in a transaction. The file can have an earlier format; see <see cref="NeedsMigration"/>.</summary>
     /// <exception cref="DbException">The file cannot be written.</exception>
-    public static T Write<T>(DataFolder folder, Func<AppDbContext, T> write)
+    public static T Write<T>(DataFolder folder, Func<SqliteConnection, T> write)
     {
         using var connection = new SqliteFile(folder.File(AppDb.Name), TimeProvider.System).OpenWriter();
-        using var context = new AppDbContext(connection);
-        return context.RunInTransaction(write);
+        return connection.RunInTransaction(write);
     }
 
-    /// <summary>Whether the file is missing, or a pending migration may change the tables of a schema.</summary>
+    /// <summary>Whether the file is missing or has an earlier format.</summary>
     /// <exception cref="DbException">The file cannot be read.</exception>
     /// <exception cref="SchemaTooNewException">A newer release has migrated the database.</exception>
-    public static bool NeedsMigration(DataFolder folder, string schema) =>
-        !File.Exists(folder.File(AppDb.Name)) || DatabaseInspector.Read(folder.File(AppDb.Name), connection =>
+    public static bool NeedsMigration(DataFolder folder) =>
+        !File.Exists(folder.File(AppDb.Name)) || DatabaseInspector.Read(folder.File(AppDb.Name), HasPendingMigrations);
+
+    private static bool HasPendingMigrations(SqliteConnection connection) =>
+        AppDbMigrator.GetPending(connection, AppDbMigrator.Migrations).Count > 0;
+
+    private static bool HasEarlierFormat(SqliteConnection connection)
+    {
+        try
         {
-            // The baseline changes nothing in a schema that already has all of its steps.
-            var pending = AppDbMigrator.GetPending(connection, AppDbMigrator.Migrations);
-            var steps = AppDbMigrator.Baseline.Single(s => s.Owner == schema).Steps;
-            return pending.Exists(migration =>
-                    migration != AppDbMigrator.Migrations[0] && ChangesTables(migration, steps)
-                )
-                || !connection.HasTable("schema_versions")
-                || SchemaMigrator.ReadVersions(connection).GetValueOrDefault(schema) < steps.Count;
-        });
-
-    // EF Core puts every table name in its scripts in double quotes.
-    private static bool ChangesTables(AppDbMigration migration, IEnumerable<string> steps) =>
-        steps
-            .SelectMany(step => CreatedTable().Matches(step))
-            .Any(table => migration.Script.Contains($"\"{table.Groups[1].Value}\"", StringComparison.Ordinal));
-
-    [GeneratedRegex(@"CREATE TABLE (?:IF NOT EXISTS )?(\w+)")]
-    private static partial Regex CreatedTable();
+            return HasPendingMigrations(connection);
+        }
+        catch (SchemaTooNewException)
+        {
+            return false;
+        }
+    }
 }

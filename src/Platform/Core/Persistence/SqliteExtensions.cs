@@ -36,6 +36,31 @@ internal static class SqliteExtensions
         return command.ExecuteScalar() is not null;
     }
 
+    /// <summary>
+    /// Runs a write in an immediate transaction, which an exception rolls back. Unlike with a
+    /// <see cref="SqliteTransaction"/>, a Dapper call needs no argument to take part in it.
+    /// </summary>
+    public static T RunInTransaction<T>(this SqliteConnection connection, Func<SqliteConnection, T> write)
+    {
+        connection.Run("BEGIN IMMEDIATE");
+        try
+        {
+            var result = write(connection);
+            connection.Run("COMMIT");
+            return result;
+        }
+        catch
+        {
+            // After some errors, such as a full disk, SQLite has already rolled back.
+            if (SQLitePCL.raw.sqlite3_get_autocommit(connection.Handle) == 0)
+            {
+                connection.Run("ROLLBACK");
+            }
+
+            throw;
+        }
+    }
+
     public static void Run(this SqliteConnection connection, string sql, params ReadOnlySpan<object?> values)
     {
         using var command = connection.Command(sql, values);

@@ -91,7 +91,7 @@ public sealed class AccessUpgradeTests
         server.Services.GetRequiredService<AccessUpgrade>().RunAsync(Cancellation);
 
     private static Task RunSqlAsync(TestServer server, string sql) =>
-        server.Services.GetRequiredService<AppDb>().WriteSqlAsync(db => db.Run(sql), Cancellation);
+        server.Services.GetRequiredService<AppDb>().WriteAsync(db => db.Run(sql), Cancellation);
 
     private static async Task AppendAsync(
         TestServer server,

@@ -157,7 +157,7 @@ public sealed class ConcurrentAccountChangeTests
         var aborted = new CancellationTokenSource();
         await server
             .Services.GetRequiredService<AppDb>()
-            .WriteSqlAsync(
+            .WriteAsync(
                 connection =>
                 {
                     connection.CreateFunction("leave", () =>

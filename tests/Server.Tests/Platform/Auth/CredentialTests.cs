@@ -122,7 +122,7 @@ public sealed class CredentialTests
         var ada = await AdaAccess.CreateAsync(server);
         await server
             .Services.GetRequiredService<AppDb>()
-            .WriteSqlAsync(db => db.Run("UPDATE accounts SET password_hash = '' WHERE name = 'ada'"), Cancellation);
+            .WriteAsync(db => db.Run("UPDATE accounts SET password_hash = '' WHERE name = 'ada'"), Cancellation);
 
         await server.Time.StepAsync(TimeSpan.FromDays(22));
         Assert.Empty(await ListEventsAsync(server));
@@ -156,7 +156,7 @@ public sealed class CredentialTests
         var ada = await AdaAccess.CreateAsync(server);
         await server
             .Services.GetRequiredService<AppDb>()
-            .WriteSqlAsync(
+            .WriteAsync(
                 db => db.Run("UPDATE accounts SET password_hash = '', seen_at = 0 WHERE name = 'ada'"),
                 Cancellation
             );

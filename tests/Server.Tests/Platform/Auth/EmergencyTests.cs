@@ -145,7 +145,7 @@ public sealed partial class EmergencyTests
         await server.SignInAsync();
         await server
             .Services.GetRequiredService<AppDb>()
-            .WriteSqlAsync(
+            .WriteAsync(
                 connection =>
                 {
                     using var command = connection.CreateCommand();

@@ -210,7 +210,7 @@ public sealed class RestoreAccessTests : IDisposable
             // All test servers copy their tables from one database, with its time of creation.
             await again
                 .Services.GetRequiredService<AppDb>()
-                .WriteSqlAsync(db => db.Run("UPDATE schema_versions SET at = at + 1"), Cancellation);
+                .WriteAsync(db => db.Run("UPDATE schema_versions SET at = at + 1"), Cancellation);
         }
 
         var run = await RestoreAsync(backup);

@@ -87,7 +87,7 @@ public sealed class TelegramScopeTests
         await using var rig = await StartWithOlgaAsync(AccountRole.Admin, null);
         await rig
             .Server.Services.GetRequiredService<AppDb>()
-            .WriteSqlAsync(
+            .WriteAsync(
                 db =>
                     db.Run(
                         "UPDATE accounts SET password_hash = '', seen_at = 0, warned_at = 24 * 86400000 WHERE name = 'olga'"

@@ -83,7 +83,7 @@ public sealed class ClusterChangeTests
         var (row, token) = (Assert.Single((await store.ReadAsync(Cancellation)).Added), await ReadTokenAsync(rig));
         await rig
             .Server.Services.GetRequiredService<AppDb>()
-            .WriteSqlAsync(
+            .WriteAsync(
                 connection =>
                 {
                     using var command = connection.CreateCommand();

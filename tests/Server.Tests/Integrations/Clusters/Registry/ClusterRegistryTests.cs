@@ -294,7 +294,7 @@ public sealed class ClusterRegistryTests
         var before = await File.ReadAllTextAsync(savedPath, Cancellation);
         await rig
             .Server.Services.GetRequiredService<AppDb>()
-            .WriteSqlAsync(
+            .WriteAsync(
                 connection =>
                 {
                     using var command = connection.CreateCommand();

@@ -68,7 +68,7 @@ public sealed class DamagedRowTests
     internal static Task InsertInvalidRowAsync(TestServer server, string key, string? address) =>
         server
             .Services.GetRequiredService<AppDb>()
-            .WriteSqlAsync(
+            .WriteAsync(
                 connection =>
                 {
                     using var command = connection.CreateCommand();

@@ -323,7 +323,7 @@ public sealed class TokenSecretsTests
         Task ExecuteSqlAsync(string sql) =>
             rig
                 .Server.Services.GetRequiredService<AppDb>()
-                .WriteSqlAsync(
+                .WriteAsync(
                     connection =>
                     {
                         using var command = connection.CreateCommand();

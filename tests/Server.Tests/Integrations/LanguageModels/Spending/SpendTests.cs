@@ -164,7 +164,7 @@ public sealed class SpendTests
     {
         await using var rig = await ProviderRig.StartAsync();
         rig.Llm.Add(Hello);
-        await rig.Db.WriteSqlAsync(
+        await rig.Db.WriteAsync(
             connection =>
             {
                 using var command = connection.CreateCommand();

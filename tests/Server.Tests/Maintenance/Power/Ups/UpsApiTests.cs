@@ -67,7 +67,7 @@ public sealed class UpsApiTests
         var services = rig.Cluster.Server.Services;
         await services
             .GetRequiredService<AppDb>()
-            .WriteSqlAsync(
+            .WriteAsync(
                 connection =>
                 {
                     using var command = connection.CreateCommand();

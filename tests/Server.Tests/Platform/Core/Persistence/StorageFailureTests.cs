@@ -79,7 +79,7 @@ public sealed class StorageFailureTests : IDisposable
         using (var db = new AppDb(new(_folder.Path), new FakeTimeProvider(), NullLogger<AppDb>.Instance))
         {
             await db.StartingAsync(Cancellation);
-            await db.WriteSqlAsync(connection => connection.Run("CREATE TABLE notes AS SELECT 7 AS id"), Cancellation);
+            await db.WriteAsync(connection => connection.Run("CREATE TABLE notes AS SELECT 7 AS id"), Cancellation);
             Assert.Equal(
                 7,
                 await db.ReadAsync(
