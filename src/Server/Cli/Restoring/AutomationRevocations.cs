@@ -11,7 +11,8 @@ namespace Jarvis.Server.Cli;
 internal sealed class AutomationRevocations(RawDatabase restored, ReplacedData replaced, List<string> changes)
 {
     private const string Schedules = "schedules";
-    private const string PowerSettings = "power_settings";
+    private const string PowerTable = "power_settings";
+    private const string PowerKind = "power-settings";
 
     public void Apply()
     {
@@ -24,14 +25,30 @@ internal sealed class AutomationRevocations(RawDatabase restored, ReplacedData r
             }
         }
 
-        foreach (var settings in restored.ReadTable(PowerSettings))
+        foreach (var document in restored.ReadDocuments(PowerKind))
         {
-            KeepPlanDisabled(settings);
+            KeepPlanDisabled(document.GetText("id"), document.GetText("json"), reason =>
+                restored.SetDocumentField(document, "$.plan.disabledReason", reason)
+            );
+        }
+
+        foreach (var row in restored.ReadTable(PowerTable))
+        {
+            KeepPlanDisabled(row.GetText("cluster"), row.GetText("document"), reason =>
+                restored.Run(
+                    "UPDATE power_settings SET document = json_set(document, '$.plan.disabledReason', $1) WHERE cluster = $0",
+                    row["cluster"],
+                    reason
+                )
+            );
         }
     }
 
-    private static JsonNode? ReadPlan(RawRow? settings) =>
-        settings is null ? null : JsonNode.Parse(settings.GetText("document"))?["plan"];
+    private static JsonNode? ReadPlan(string? settings) => settings is null ? null : JsonNode.Parse(settings)?["plan"];
+
+    private string? FindReplacedSettings(string cluster) =>
+        replaced.GetDocuments(PowerKind).Find(row => row.GetText("id") == cluster)?.GetText("json")
+        ?? replaced.GetRows(PowerTable).Find(row => row.GetText("cluster") == cluster)?.GetText("document");
 
     private void KeepPaused(RawRow schedule, RawRow current)
     {
@@ -54,7 +71,7 @@ internal sealed class AutomationRevocations(RawDatabase restored, ReplacedData r
         }
     }
 
-    private void KeepPlanDisabled(RawRow settings)
+    private void KeepPlanDisabled(string cluster, string settings, Action<string> disable)
     {
         var plan = ReadPlan(settings);
         if (plan is null || plan["disabledReason"] is not null)
@@ -62,16 +79,12 @@ internal sealed class AutomationRevocations(RawDatabase restored, ReplacedData r
             return;
         }
 
-        var current = ReadPlan(replaced.Find(PowerSettings, settings, "cluster"));
+        var current = ReadPlan(FindReplacedSettings(cluster));
         var isSamePlan = JsonNode.DeepEquals(plan["createdAt"], current?["createdAt"]);
         if ((isSamePlan ? (string?)current?["disabledReason"] : DescribeLostRights(plan)) is { } reason)
         {
-            restored.Run(
-                "UPDATE power_settings SET document = json_set(document, '$.plan.disabledReason', $1) WHERE cluster = $0",
-                settings["cluster"],
-                reason
-            );
-            changes.Add($"Disabled the power plan of {settings.GetText("cluster")}. {reason}");
+            disable(reason);
+            changes.Add($"Disabled the power plan of {cluster}. {reason}");
         }
     }
 

@@ -25,7 +25,11 @@ internal sealed class ReplacedData
         "power_settings",
     ];
 
+    /// <summary>The kinds of documents that have replaced some of these tables.</summary>
+    private static readonly string[] DocumentKinds = ["power-settings"];
+
     private readonly Dictionary<string, List<RawRow>> _rows;
+    private readonly Dictionary<string, List<RawRow>> _documents;
 
     /// <summary>The time of the backup's last event that this folder has too. Null if it has them all.</summary>
     private readonly long? _divergedAt;
@@ -42,6 +46,7 @@ internal sealed class ReplacedData
         using var database = RawDatabase.OpenReadOnly(folder.File(AppDb.Name));
         Folder = folder;
         _rows = Tables.ToDictionary(table => table, database.ReadTable, StringComparer.Ordinal);
+        _documents = DocumentKinds.ToDictionary(kind => kind, database.ReadDocuments, StringComparer.Ordinal);
         _divergedAt = FindDivergence(folder, restored);
     }
 
@@ -54,6 +59,8 @@ internal sealed class ReplacedData
     public bool IsNewer => _divergedAt is null;
 
     public List<RawRow> GetRows(string table) => _rows[table];
+
+    public List<RawRow> GetDocuments(string kind) => _documents[kind];
 
     /// <summary>Returns the row that has the same values in these columns.</summary>
     public RawRow? Find(string table, RawRow row, params string[] columns) =>

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Platform.Core;
@@ -28,6 +29,20 @@ internal sealed class RawDatabase : IDisposable
 
     /// <summary>Returns no rows if the table does not exist.</summary>
     public List<RawRow> ReadTable(string table) => HasTable(table) ? [.. Query($"SELECT * FROM \"{table}\"")] : [];
+
+    /// <summary>Returns the columns <c>kind</c>, <c>id</c> and <c>json</c>. A database before format 6 has no documents.</summary>
+    public List<RawRow> ReadDocuments(string kind) =>
+        HasTable("documents") ? [.. Query("SELECT kind, id, json FROM documents WHERE kind = $0", kind)] : [];
+
+    /// <summary>Sets a field of a row of <see cref="ReadDocuments"/>. The path looks like <c>$.plan.owner</c>.</summary>
+    public void SetDocumentField(RawRow document, string path, JsonNode? value) =>
+        Run(
+            "UPDATE documents SET json = json_set(json, $2, json($3)) WHERE kind = $0 AND id = $1",
+            document["kind"],
+            document["id"],
+            path,
+            value?.ToJsonString() ?? "null"
+        );
 
     public IEnumerable<RawRow> Query(string sql, params object?[] values)
     {
