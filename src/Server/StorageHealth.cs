@@ -15,9 +15,12 @@ internal sealed class StorageHealth(
     AppDb appDb,
     SafetyKernel kernel,
     EventLog events,
-    MetricHistory history
+    MetricHistory history,
+    IEnumerable<IDocuments> documents
 ) : IHealthCheck
 {
+    private const int MaxNamedDocuments = 10;
+
     public Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context,
         CancellationToken cancellationToken = default
@@ -38,6 +41,12 @@ internal sealed class StorageHealth(
             where problem is not null
             select $"{store.Database} is unavailable: {problem.TrimEnd('.')}."
         ).ToList();
+        var damaged = documents.SelectMany(kind => kind.Damaged).Order(StringComparer.Ordinal).Take(MaxNamedDocuments).ToList();
+        if (damaged.Count > 0)
+        {
+            problems.Add($"{AppDb.Name} has damaged documents: {string.Join(", ", damaged)}. Save them again, or restore a backup.");
+        }
+
         return problems.Count == 0
             ? HealthCheckResult.Healthy()
             : HealthCheckResult.Degraded(string.Join(' ', problems));
