@@ -13,6 +13,7 @@ internal sealed class DailyDigest(
     EventLog events,
     LiveClusters clusters,
     HealthSource health,
+    HealthScanWorker scans,
     SimulatedSources demo,
     TimeProvider time
 )
@@ -56,16 +57,13 @@ internal sealed class DailyDigest(
         var open = (await outbox.ListOpenThreadsAsync(MaxListed, cancellationToken))
             .Where(n => onlyDemo || !n.Simulated)
             .ToList();
-        var newRecommendations = await events.ReadAsync(
-            new()
-            {
-                Type = "finding.new",
-                From = now - Day,
-                Limit = MaxListed,
-            },
-            cancellationToken
-        );
-        var recommendations = newRecommendations.Items.Where(row => IsIncluded(row.Event)).ToList();
+        await scans.Recommendations.TryCatchUpAsync(cancellationToken);
+        var recommendations = scans
+            .ListCurrent()
+            .Where(f => f.FoundAt >= now - Day && (onlyDemo || !demo.IsSimulated(f.Cluster, f.Target)))
+            .OrderByDescending(f => f.FoundAt)
+            .Take(MaxListed)
+            .ToList();
         var lines = new List<string>
         {
             string.Create(
@@ -84,7 +82,7 @@ internal sealed class DailyDigest(
 
         if (open.Count > 0)
         {
-            lines.Add($"Open and not acknowledged:\n{string.Join('\n', open.Select(n => n.ListItem))}");
+            lines.Add($"Open and not acknowledged:\n{string.Join('\n', open.Select(FormatItem))}");
         }
 
         if (recommendations.Count > 0)
@@ -154,12 +152,26 @@ internal sealed class DailyDigest(
 
     private string FormatItem(EventRow row)
     {
-        var cluster = row.Event.Cluster is { } key ? clusters.Find(key)?.Entry.Name : null;
-        return Notification.FormatListItem(
-            Notification.MarkSimulated(row.Event.Summary, demo.IsSimulated(row.Event)),
-            cluster
-        );
+        var summary = UpdateName(row.Event.Summary, row.Event.Cluster, row.Event.Target, row.At);
+        return FormatItem(summary, row.Event.Cluster, demo.IsSimulated(row.Event));
     }
+
+    private string FormatItem(Recommendation item) =>
+        FormatItem(item.Summary, item.Cluster, demo.IsSimulated(item.Cluster, item.Target));
+
+    private string FormatItem(Notification message) =>
+        (message with { Title = UpdateName(message.Title, message.Cluster, message.Target, message.At) }).ListItem;
+
+    private string FormatItem(string text, string? cluster, bool isSimulated) =>
+        Notification.FormatListItem(Notification.MarkSimulated(text, isSimulated), FindCluster(cluster)?.Entry.Name);
+
+    /// <summary>Events and sent messages keep their text, but the digest is a new message.</summary>
+    private string UpdateName(string text, string? cluster, string? target, DateTimeOffset writtenAt) =>
+        GuestMentionFinder.UpdateNames(text, FindCluster(cluster), writtenAt, vmid =>
+            vmid == ResourceRef.Parse(target).Vmid
+        );
+
+    private LiveCluster? FindCluster(string? key) => key is null ? null : clusters.Find(key);
 
     /// <param name="count">The number of open problems.</param>
     /// <param name="states">The health of every cluster.</param>

@@ -143,7 +143,11 @@ public sealed record WeeklyRecommendationGroup(
     string Fix,
     [Unit(UnitKind.Count)] int Count,
     IReadOnlyList<WeeklyRecommendation> Items
-);
+)
+{
+    /// <inheritdoc cref="Recommendation.CountAffected"/>
+    internal int AffectedCount { get; init; }
+}
 
 /// <summary>A recommendation. <c>IsNew</c> means that it was found in the report's period.</summary>
 public sealed record WeeklyRecommendation(string Id, string Summary, bool IsNew, IReadOnlyList<Evidence> Evidence);

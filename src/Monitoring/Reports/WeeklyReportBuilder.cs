@@ -83,12 +83,11 @@ internal sealed class WeeklyReportBuilder(
                     group.First().Impact ?? "",
                     group.First().Fix ?? "",
                     group.Count(),
-                    [
-                        .. group
-                            .Take(MaxRecommendationsPerKind)
-                            .Select(f => new WeeklyRecommendation(f.Id, f.Summary, f.FoundAt >= from, f.Evidence)),
-                    ]
-                )),
+                    [.. group.Take(MaxRecommendationsPerKind).Select(f => ToItem(f, from))]
+                )
+                {
+                    AffectedCount = Recommendation.CountAffected([.. group]),
+                }),
         ];
 
     /// <summary>One per kind, so that ten guests with the same recommendation do not take every place.</summary>
@@ -96,7 +95,7 @@ internal sealed class WeeklyReportBuilder(
         [
             .. groups
                 .Take(MaxTopRecommendations)
-                .Select(g => new WeeklyTopRecommendation(g.Title, g.Items[0].Summary, g.Count, g.Impact, g.Fix)),
+                .Select(g => new WeeklyTopRecommendation(g.Title, g.Items[0].Summary, g.AffectedCount, g.Impact, g.Fix)),
         ];
 
     private async Task<WeeklyClusterReport> CreateAsync(
@@ -107,9 +106,7 @@ internal sealed class WeeklyReportBuilder(
     )
     {
         var (from, to, _) = period;
-        var recommendations = scans
-            .Recommendations.Open.Where(recommendation => recommendation.Cluster == cluster.Key)
-            .ToList();
+        var recommendations = scans.ListCurrent().Where(recommendation => recommendation.Cluster == cluster.Key).ToList();
         var lastScan = await scanReports.GetLatestAsync(cluster.Key, cancellationToken);
         var groups = Group(recommendations, from);
         var newProblems = problems
@@ -175,6 +172,14 @@ internal sealed class WeeklyReportBuilder(
                 cancellationToken
             );
     }
+
+    private static WeeklyRecommendation ToItem(Recommendation recommendation, DateTimeOffset from) =>
+        new(
+            recommendation.Id,
+            recommendation.Summary,
+            recommendation.FoundAt >= from,
+            [.. recommendation.Evidence.Select(item => item with { Mentions = null, LabelMentions = null })]
+        );
 
     private static bool IsFixed(EventRow row) =>
         row.Event.Data is { } data && data.TryGetProperty("state", out var state) && state.ValueEquals("fixed");

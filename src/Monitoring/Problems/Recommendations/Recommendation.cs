@@ -20,6 +20,14 @@ public sealed record Recommendation : IProjectedEntry<Recommendation>
     /// <summary>A one-sentence description for users.</summary>
     public required string Summary { get; init; }
 
+    /// <summary>Where the summary refers to guests. For the monitor's own use.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Mentions { get; init; }
+
+    /// <summary>The guests of a recommendation that sums up several. Null for any other.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RecommendationGuests? Guests { get; init; }
+
     /// <summary>The evidence for the recommendation.</summary>
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
@@ -56,6 +64,10 @@ public sealed record Recommendation : IProjectedEntry<Recommendation>
     }
     public required RecommendationState State { get; init; }
     public required DateTimeOffset FoundAt { get; init; }
+
+    /// <summary>When a later health check last changed the recommendation. Null if none has.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? UpdatedAt { get; init; }
     public string? By { get; init; }
 
     /// <summary>The reason given for dismissing the recommendation.</summary>
@@ -64,6 +76,28 @@ public sealed record Recommendation : IProjectedEntry<Recommendation>
     /// <summary>A dismissed recommendation stays open, so that the next health check does not report it again.</summary>
     [JsonIgnore]
     public bool IsOpen => State is not RecommendationState.Fixed;
+
+    internal LiveText LiveSummary
+    {
+        get => new(Summary, Mentions);
+        init => (Summary, Mentions) = (value.Text, value.Mentions);
+    }
+
+    /// <summary>Its guests are gone. It stays stored until a health check closes it, because they can be listed again.</summary>
+    internal bool IsObsolete { get; init; }
+
+    /// <summary>A row about the whole cluster sums up the guests or nodes of the other rows, and is not one more of them.</summary>
+    internal static int CountAffected(IReadOnlyList<Recommendation> group) =>
+        group[0].Target == ResourceRef.Cluster ? group.Count : group.Count(row => row.Target != ResourceRef.Cluster);
+
+    internal IEnumerable<ProposedCall> ListFixes() => Proposal is null ? Proposals : [Proposal, .. Proposals];
+
+    internal Recommendation WithFixes(IReadOnlyList<ProposedCall> fixes) =>
+        this with
+        {
+            Proposal = fixes.Count == 1 ? fixes[0] : null,
+            Proposals = fixes.Count > 1 ? fixes : [],
+        };
 
     public Recommendation? Shrink() =>
         Evidence.Count == 0
@@ -76,7 +110,13 @@ public sealed record Recommendation : IProjectedEntry<Recommendation>
             };
 
     DateTimeOffset IProjectedEntry<Recommendation>.GetOpenedAt() => FoundAt;
+
+    Recommendation IProjectedEntry<Recommendation>.Render(GuestResolver guests) =>
+        RecommendationRenderer.Render(this, guests with { RecordedAt = UpdatedAt ?? FoundAt });
 }
+
+/// <summary>The guests that one recommendation sums up. <c>Count</c> can exceed the number of listed VMIDs.</summary>
+public sealed record RecommendationGuests(int Count, IReadOnlyList<int> Vmids);
 
 [JsonConverter(typeof(CamelCaseEnumConverter<RecommendationState>))]
 public enum RecommendationState

@@ -107,7 +107,8 @@ internal sealed class RecommendationTools(HealthScanWorker scans, HealthScanRepo
 
     internal static List<RecommendationRow> ListOpen(HealthScanWorker scans, List<string> keys) =>
         scans
-            .Recommendations.Open.Where(recommendation =>
+            .ListCurrent()
+            .Where(recommendation =>
                 recommendation.State is not RecommendationState.Dismissed && keys.Contains(recommendation.Cluster)
             )
             .OrderBy(recommendation => recommendation.Rank)
@@ -120,7 +121,7 @@ internal sealed class RecommendationTools(HealthScanWorker scans, HealthScanRepo
         new(
             group[0].Cluster,
             group[0].Title ?? group[0].Summary,
-            group.Count,
+            Recommendation.CountAffected(group),
             [.. group.Take(MaxSummaries).Select(recommendation => recommendation.Summary)],
             group[0].Fix
         )

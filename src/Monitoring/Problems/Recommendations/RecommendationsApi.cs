@@ -58,21 +58,23 @@ internal static class RecommendationsApi
     {
         // Loads the stored recommendations if no health check has run since the start.
         await scanWorker.Recommendations.TryCatchUpAsync(cancellationToken);
-        List<HealthScanReport> latestReports = [];
+        List<(LiveCluster Cluster, HealthScanReport Report)> stored = [];
         foreach (var liveCluster in clusters.All.Where(c => (cluster is null || c.Key == cluster) && c.CanSeeAll()))
         {
             if (await reports.GetLatestAsync(liveCluster.Key, cancellationToken) is { } report)
             {
-                latestReports.Add(report);
+                stored.Add((liveCluster, report));
             }
         }
 
         await scanWorker.Recommendations.WaitForWritesAsync(cancellationToken);
+        var current = scanWorker.ListCurrent().ToList();
+        var latestReports = stored.ConvertAll(latest => reports.Render(latest.Report, latest.Cluster, current));
         return TypedResults.Ok(
             new RecommendationPage(
                 [
-                    .. scanWorker
-                        .Recommendations.Open.Where(f => cluster is null || f.Cluster == cluster)
+                    .. current
+                        .Where(f => cluster is null || f.Cluster == cluster)
                         .OrderBy(f => f.State)
                         .ThenBy(f => f.Rank)
                         .ThenBy(f => f.FoundAt)

@@ -347,7 +347,9 @@ public sealed class ShowcaseTests
     {
         await using var rig = await StartAsync("three-nodes", hasRealCluster ? [1] : []);
         var events = rig.Services.GetRequiredService<EventLog>();
-        await events.AppendAsync(
+        var now = rig.Services.GetRequiredService<TimeProvider>().GetUtcNow();
+        var recommendations = rig.Services.GetRequiredService<HealthScanWorker>().Recommendations;
+        await recommendations.AddAsync(
             new()
             {
                 Type = "finding.new",
@@ -356,10 +358,20 @@ public sealed class ShowcaseTests
                 Cluster = DemoSimulator.Key,
                 Summary = "A recommendation in the demo.",
             },
+            new()
+            {
+                Id = "demo",
+                Kind = "example",
+                Cluster = DemoSimulator.Key,
+                Target = "cluster",
+                Summary = "A recommendation in the demo.",
+                Rank = 1,
+                State = RecommendationState.New,
+                FoundAt = now.AddSeconds(1),
+            },
             ToolRig.Cancellation
         );
 
-        var now = rig.Services.GetRequiredService<TimeProvider>().GetUtcNow();
         await rig
             .Services.GetRequiredService<DailyDigest>()
             .CreateIfDueAsync(TimeOnly.FromDateTime(now.UtcDateTime), TimeZoneInfo.Utc, ToolRig.Cancellation);

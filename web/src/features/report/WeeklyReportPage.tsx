@@ -1,10 +1,12 @@
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useMutation } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { Page } from '../../components/layout/Page.tsx'
 import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import { formatDate } from '../../lib/format.ts'
 import { useHasRole } from '../auth/store.ts'
+import { GUEST_IDENTITY_EVENTS } from '../events/guestEvents.ts'
+import { useLiveQuery } from '../events/useLiveQuery.ts'
 import { getWeeklyReport, sendWeeklyReport } from './api.ts'
 import { ClusterReport } from './ClusterReport.tsx'
 import './report.css'
@@ -12,7 +14,12 @@ import './report.css'
 /** The report of the last seven days, without the shell so that it prints well. */
 export default function WeeklyReportPage() {
   const isAdmin = useHasRole('admin')
-  const report = useQuery({ queryKey: ['weekly-report'], queryFn: getWeeklyReport, staleTime: 0 })
+  const report = useLiveQuery({
+    queryKey: ['weekly-report'],
+    queryFn: getWeeklyReport,
+    cluster: '',
+    refreshOn: GUEST_IDENTITY_EVENTS,
+  })
   const send = useMutation({ mutationFn: sendWeeklyReport })
   const actions = (
     <div className="inline report-controls">

@@ -59,6 +59,9 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
     /// <summary>Merges the recommendations of all guests into one, for advice that applies to many guests of a normal cluster.</summary>
     public AuditCheck Merged() => this with { Run = facts => Merge([.. Run(facts)], facts.Guests.Count()) };
 
+    /// <summary>Returns the subject of a merged result.</summary>
+    public static string DescribeGuests(int count) => Plural.Format(count, "guest");
+
     /// <summary>Returns one piece of evidence if the condition is true.</summary>
     public static IEnumerable<Evidence> When(bool condition, string label, string value) =>
         condition ? [new(label, value)] : [];
@@ -95,7 +98,7 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
             ? []
             :
             [
-                new(ResourceRef.Cluster, Plural.Format(guests.Count, "guest"), guests)
+                new(ResourceRef.Cluster, DescribeGuests(guests.Count), guests)
                 {
                     Fixes = [.. results.SelectMany(result => result.Fixes)],
                     Vmids =

@@ -12,7 +12,12 @@ internal sealed record AuditOutcome(
 internal static class AuditEvaluator
 {
     public const int MaxEvidence = 25;
+    public const string UnlistedLabel = "not listed";
     private const int MaxTextLength = 200;
+
+    /// <summary>A stored recommendation must fit into an event. The next health check corrects the count of the others.</summary>
+    [Limit("Guests of one recommendation whose deletion changes its count at once")]
+    private const int MaxTrackedGuests = 500;
 
     public static AuditOutcome Evaluate(AuditFacts facts)
     {
@@ -38,6 +43,15 @@ internal static class AuditEvaluator
 
         return new(recommendations, completed);
     }
+
+    public static string Summarize(string title, string? subject) =>
+        subject is null ? $"{title}." : $"{title}: {subject}.";
+
+    /// <summary>Appends a row that counts the evidence that is left out, if any.</summary>
+    public static List<Evidence> AddUnlisted(List<Evidence> listed, int total) =>
+        total > listed.Count
+            ? [.. listed, new(UnlistedLabel, FormattableString.Invariant($"{total - listed.Count} more"))]
+            : listed;
 
     private static AuditResult AddRemedies(AuditFacts facts, string kind, AuditResult result)
     {
@@ -73,29 +87,24 @@ internal static class AuditEvaluator
                     }
                 ),
         ];
-        if (result.Evidence.Count > MaxEvidence)
-        {
-            evidence.Add(new("not listed", FormattableString.Invariant($"{result.Evidence.Count - MaxEvidence} more")));
-        }
-
         List<ProposedCall> fixes =
         [
             .. result.Fixes.OrderBy(fix => fix.Description, StringComparer.Ordinal).Take(MaxEvidence),
         ];
-        return new()
+        var recommendation = new Recommendation
         {
             Id = Guid.CreateVersion7(facts.Now).ToString("N"),
             Kind = kind.Kind,
             Cluster = facts.View.Key,
             Target = result.Target,
             Rank = kind.Rank,
-            Summary = result.Subject is null ? $"{kind.Title}." : $"{kind.Title}: {result.Subject}.",
-            Evidence = evidence,
-            Proposal = fixes.Count == 1 ? fixes[0] : null,
-            Proposals = fixes.Count > 1 ? fixes : [],
+            Summary = Summarize(kind.Title, result.Subject),
+            Guests = result.Vmids.Count == 0 ? null : new(result.Vmids.Count, [.. result.Vmids.Take(MaxTrackedGuests)]),
+            Evidence = AddUnlisted(evidence, result.Evidence.Count),
             Commands = [.. result.Commands.OrderBy(command => command.Command, StringComparer.Ordinal)],
             State = RecommendationState.New,
             FoundAt = facts.Now,
         };
+        return recommendation.WithFixes(fixes);
     }
 }

@@ -19,7 +19,9 @@ internal sealed class CrashScan(AlertStore alerts) : IHealthScanStep
             foreach (var guest in scan.GetGuests())
             {
                 scan.Checked.Add(("crashes", guest.Ref));
-                var guestCrashes = crashes[guest.Ref].ToList();
+                var guestCrashes = crashes[guest.Ref]
+                    .Where(crash => !scan.Cluster.Ledger.IsEarlierRecord(guest.Vmid, crash.RaisedAt))
+                    .ToList();
                 if (!ScanRules.CrashesOften(guestCrashes.Count))
                 {
                     continue;

@@ -1,5 +1,8 @@
 using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Events;
@@ -22,6 +25,10 @@ public sealed record HealthScanReport
 
     /// <summary>The language model that wrote the summary, or null if none was used.</summary>
     public string? Model { get; init; }
+
+    /// <summary>Identifies the alerts and recommendations that the model summarized. For the monitor's own use.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Basis { get; init; }
 
     /// <summary>The cost of the summary, in millionths of a US dollar.</summary>
     public long CostMicros { get; init; }
@@ -63,27 +70,14 @@ internal sealed class HealthScanReporter(
     /// <exception cref="EventStoreUnavailableException">The report could not be stored.</exception>
     public async Task WriteAsync(
         LiveCluster cluster,
-        IReadOnlyList<Recommendation> recommendations,
+        IEnumerable<Recommendation> current,
         IReadOnlyList<UnreadAuditData> notChecked,
         CancellationToken cancellationToken
     )
     {
-        var active = alerts
-            .Active.Where(a => a.Cluster == cluster.Key && a.Cause is null)
-            .OrderByDescending(a => a.Severity)
-            .ThenBy(a => a.Id, StringComparer.Ordinal)
-            .ToList();
-        var baseReport = new HealthScanReport
-        {
-            Cluster = cluster.Key,
-            At = time.GetUtcNow(),
-            Recommendations = recommendations.Count,
-            Alerts = active.Count,
-            Summary =
-                Summarize(recommendations, active, health.GetHealth(cluster).State)
-                + (notChecked.Count > 0 ? " Some checks could not run." : ""),
-            NotChecked = notChecked,
-        };
+        var recommendations = SelectRecommendations(cluster, current);
+        var active = ListAlerts(cluster);
+        var baseReport = CreateReport(cluster, time.GetUtcNow(), recommendations, active, notChecked);
         string[] facts =
         [
             .. active.Select(a => $"Active alert ({a.Severity}): {a.Summary}"),
@@ -108,6 +102,7 @@ internal sealed class HealthScanReporter(
                 Summary = summary.Text,
                 Model = summary.Model,
                 CostMicros = summary.CostMicros,
+                Basis = HashSubjects(recommendations, active),
             };
         try
         {
@@ -130,6 +125,61 @@ internal sealed class HealthScanReporter(
         }
     }
 
+    /// <summary>Returns a stored report with today's counts and text. A model's summary stays while its subjects do.</summary>
+    public HealthScanReport Render(HealthScanReport stored, LiveCluster cluster, IEnumerable<Recommendation> current)
+    {
+        var recommendations = SelectRecommendations(cluster, current);
+        var active = ListAlerts(cluster);
+        return stored.Basis is { } basis && basis == HashSubjects(recommendations, active)
+            ? stored with
+            {
+                Basis = null,
+            }
+            : CreateReport(cluster, stored.At, recommendations, active, stored.NotChecked);
+    }
+
+    private static List<Recommendation> SelectRecommendations(LiveCluster cluster, IEnumerable<Recommendation> current) =>
+        [
+            .. current
+                .Where(f => f.Cluster == cluster.Key && f.State is not RecommendationState.Dismissed)
+                .OrderBy(f => f.Rank)
+                .ThenBy(f => f.Id, StringComparer.Ordinal),
+        ];
+
+    /// <summary>An alert's summary has a measurement that keeps changing, so its name stands for it.</summary>
+    private static string HashSubjects(List<Recommendation> recommendations, List<Alert> active)
+    {
+        var subjects = recommendations.Select(f => f.Summary).Concat(active.Select(a => $"{a.Id} {a.Name}"));
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', subjects))));
+    }
+
+    private List<Alert> ListAlerts(LiveCluster cluster) =>
+        [
+            .. alerts
+                .Active.Where(a => a.Cluster == cluster.Key && a.Cause is null)
+                .OrderByDescending(a => a.Severity)
+                .ThenBy(a => a.Id, StringComparer.Ordinal),
+        ];
+
+    private HealthScanReport CreateReport(
+        LiveCluster cluster,
+        DateTimeOffset at,
+        List<Recommendation> recommendations,
+        List<Alert> active,
+        IReadOnlyList<UnreadAuditData> notChecked
+    ) =>
+        new()
+        {
+            Cluster = cluster.Key,
+            At = at,
+            Recommendations = recommendations.Count,
+            Alerts = active.Count,
+            Summary =
+                Summarize(recommendations, active, health.GetHealth(cluster).State)
+                + (notChecked.Count > 0 ? " Some checks could not run." : ""),
+            NotChecked = notChecked,
+        };
+
     /// <summary>Reuses the previous summary if the facts are unchanged, to avoid paying for it again.</summary>
     private async Task<LlmSummary?> GetModelSummaryAsync(
         string cluster,
@@ -145,7 +195,7 @@ internal sealed class HealthScanReporter(
         return await summarizer.SummarizeAsync(Prompt, $"round {cluster}", facts, cancellationToken);
     }
 
-    /// <summary>Returns the cluster's latest report, or null if there is none or it cannot be read.</summary>
+    /// <summary>Returns the cluster's latest report as it was stored, or null if there is none or it cannot be read.</summary>
     public async Task<HealthScanReport?> GetLatestAsync(string cluster, CancellationToken cancellationToken)
     {
         try
@@ -169,11 +219,7 @@ internal sealed class HealthScanReporter(
         }
     }
 
-    private static string Summarize(
-        IReadOnlyList<Recommendation> recommendations,
-        List<Alert> active,
-        HealthState state
-    )
+    private static string Summarize(List<Recommendation> recommendations, List<Alert> active, HealthState state)
     {
         if (recommendations.Count + active.Count == 0)
         {

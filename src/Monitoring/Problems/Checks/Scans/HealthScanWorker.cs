@@ -42,7 +42,11 @@ internal sealed class HealthScanWorker(
     /// <summary>When the last health check finished.</summary>
     public DateTimeOffset? LastCompletedAt { get; private set; }
 
-    public EventSourcedStore<Recommendation> Recommendations { get; } = new(Projection, db, events);
+    public EventSourcedStore<Recommendation> Recommendations { get; } = new(Projection, db, events, clusters: clusters);
+
+    /// <summary>The open recommendations that users see: those whose guests still exist. Includes the dismissed ones.</summary>
+    public IEnumerable<Recommendation> ListCurrent() =>
+        Recommendations.Open.Where(recommendation => !recommendation.IsObsolete);
 
     /// <summary>
     /// Whether the cluster's last health check since the server started could read the updates of a node, and found that
@@ -294,6 +298,7 @@ internal sealed class HealthScanWorker(
             pacing.BeginScan(cluster);
         }
 
+        var before = cluster.Current;
         var scan = new HealthScan(cluster, history, time);
         foreach (var step in steps)
         {
@@ -301,8 +306,9 @@ internal sealed class HealthScanWorker(
         }
 
         var existing = Recommendations.Open.Where(f => f.Cluster == cluster.Key).ToDictionary(f => (f.Kind, f.Target));
-        foreach (var recommendation in scan.Recommendations)
+        foreach (var found in scan.Recommendations)
         {
+            var recommendation = RecommendationRenderer.AddMentions(found, before, cluster.Current);
             if (!existing.TryGetValue((recommendation.Kind, recommendation.Target), out var previous))
             {
                 await Recommendations.AddAsync(
@@ -311,8 +317,7 @@ internal sealed class HealthScanWorker(
                     cancellationToken
                 );
             }
-            // A dismissed recommendation keeps the text that the user dismissed.
-            else if (previous.State is not RecommendationState.Dismissed && HasChanged(previous, recommendation))
+            else if (NeedsUpdate(previous, recommendation))
             {
                 await Recommendations.ChangeAsync(
                     previous.Id,
@@ -321,7 +326,9 @@ internal sealed class HealthScanWorker(
                             CreateEvent("finding.changed", current, recommendation.Summary, null),
                             current with
                             {
-                                Summary = recommendation.Summary,
+                                LiveSummary = recommendation.LiveSummary,
+                                UpdatedAt = recommendation.FoundAt,
+                                Guests = recommendation.Guests,
                                 Evidence = recommendation.Evidence,
                                 Proposal = recommendation.Proposal,
                                 Proposals = recommendation.Proposals,
@@ -348,32 +355,8 @@ internal sealed class HealthScanWorker(
             return true;
         }
 
-        await reporter.WriteAsync(
-            cluster,
-            [
-                .. Recommendations
-                    .Open.Where(f => f.Cluster == cluster.Key && f.State is not RecommendationState.Dismissed)
-                    .OrderBy(f => f.Rank)
-                    .ThenBy(f => f.Id, StringComparer.Ordinal),
-            ],
-            scan.Unread,
-            cancellationToken
-        );
+        await reporter.WriteAsync(cluster, ListCurrent(), scan.Unread, cancellationToken);
         return true;
-
-        // Outside the audit, evidence includes ages and rates, which change with every run.
-        bool HasChanged(Recommendation previous, Recommendation recommendation) =>
-            previous.Summary != recommendation.Summary
-            || previous.Proposal?.Tool != recommendation.Proposal?.Tool
-            || !previous.Commands.SequenceEqual(recommendation.Commands)
-            || (
-                AuditCheck.All.Any(check => check.Kind == recommendation.Kind)
-                && (
-                    !previous.Evidence.SequenceEqual(recommendation.Evidence)
-                    || previous.Proposal != recommendation.Proposal
-                    || !previous.Proposals.SequenceEqual(recommendation.Proposals)
-                )
-            );
 
         bool IsResolved(Recommendation previous)
         {
@@ -387,6 +370,35 @@ internal sealed class HealthScanWorker(
             return (scan.SeesAllGuests && IsRemovedGuest(cluster.Current, previous.Target))
                 || (previous.State is not RecommendationState.Dismissed && scan.Checked.Contains(key));
         }
+    }
+
+    private static bool NeedsUpdate(Recommendation previous, Recommendation found)
+    {
+        var guests = previous.Guests?.Vmids ?? [];
+        var hasSameGuests = previous.Mentions == found.Mentions && guests.SequenceEqual(found.Guests?.Vmids ?? []);
+        var hasSameSummary = previous.Summary == found.Summary;
+        if (previous.IsObsolete || (hasSameSummary && !hasSameGuests))
+        {
+            return true;
+        }
+
+        // A dismissed recommendation keeps the text that the user dismissed.
+        if (previous.State is RecommendationState.Dismissed)
+        {
+            return false;
+        }
+
+        // Outside the audit, evidence includes ages and rates, which change with every run.
+        return !hasSameSummary
+            || previous.Proposal?.Tool != found.Proposal?.Tool
+            || !previous.Commands.SequenceEqual(found.Commands)
+            || (
+                AuditCheck.All.Any(check => check.Kind == found.Kind)
+                && (
+                    !previous.Evidence.SequenceEqual(found.Evidence)
+                    || !previous.ListFixes().SequenceEqual(found.ListFixes())
+                )
+            );
     }
 
     private static bool CanScan(LiveCluster cluster) =>

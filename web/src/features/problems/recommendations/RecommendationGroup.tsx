@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Advice } from '../../actions/fixes/Advice.tsx'
-import type { KindGroup } from './groupByKind.ts'
+import { countAffected, type KindGroup } from './groupByKind.ts'
 import { RecommendationRow } from './RecommendationRow.tsx'
 
 const PAGE_SIZE = 10
@@ -11,6 +11,7 @@ export function RecommendationGroup({
   recommendations,
 }: { readonly scope: string } & Pick<KindGroup, 'recommendations'>) {
   const [{ title, summary, impact, fix, cluster, target }] = recommendations
+  const count = countAffected(recommendations)
   const [isOpen, setOpen] = useState(false)
   const [limit, setLimit] = useState(PAGE_SIZE)
   return (
@@ -18,9 +19,7 @@ export function RecommendationGroup({
       <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
         <summary className="recommendation-title">
           <b>{title ?? summary}</b>
-          {recommendations.length > 1 && (
-            <span className="dim"> ({recommendations.length.toLocaleString('en')})</span>
-          )}{' '}
+          {count > 1 && <span className="dim"> ({count.toLocaleString('en')})</span>}{' '}
           <span className="recommendation-impact">{impact}</span>
         </summary>
         {isOpen && (

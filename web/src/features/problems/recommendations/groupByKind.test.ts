@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Recommendation } from '../../../contract/rest.gen.ts'
-import { groupByKind } from './groupByKind.ts'
+import { countAffected, groupByKind } from './groupByKind.ts'
 
 const buildRecommendation = (kind: string, rank: number, group: string | null) =>
   ({ kind, rank, group }) as Recommendation
@@ -26,4 +26,12 @@ it('groups recommendations without a group by their kind', () => {
   ]
 
   expect(getKinds(recommendations)).toEqual([['a', 'a'], ['b']])
+})
+
+it.each([
+  ['guest/100', ['guest/101', 'cluster'], 2],
+  ['cluster', ['cluster'], 2],
+])('counts no summary row as a guest: %s and %s', (first, others, expected) => {
+  const about = (target: string) => ({ target }) as Recommendation
+  expect(countAffected([about(first), ...others.map(about)])).toBe(expected)
 })

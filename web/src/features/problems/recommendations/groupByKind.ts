@@ -26,3 +26,10 @@ export function groupByKind(recommendations: readonly Recommendation[]): KindGro
         b.recommendations.length - a.recommendations.length,
     )
 }
+
+/** A row about the whole cluster sums up the guests or nodes of the other rows, and is not one more of them. */
+export function countAffected(recommendations: KindGroup['recommendations']): number {
+  return recommendations[0].target === 'cluster'
+    ? recommendations.length
+    : recommendations.filter(({ target }) => target !== 'cluster').length
+}

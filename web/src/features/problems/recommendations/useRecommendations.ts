@@ -1,4 +1,5 @@
 import type { Problem, Recommendation } from '../../../contract/rest.gen.ts'
+import { GUEST_IDENTITY_EVENTS } from '../../events/guestEvents.ts'
 import { useLiveQuery } from '../../events/useLiveQuery.ts'
 import { getRecommendations } from '../api.ts'
 
@@ -17,5 +18,5 @@ export const useRecommendations = (cluster: string) =>
     queryKey: ['recommendations', cluster],
     queryFn: () => getRecommendations(cluster),
     cluster,
-    refreshOn: ['finding.', 'round.'],
+    refreshOn: ['finding.', 'round.', ...GUEST_IDENTITY_EVENTS],
   })
