@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Jarvis.Gate.Hosting;
 using Jarvis.Integrations.Clusters;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Jarvis.Safety;
@@ -14,6 +15,7 @@ internal sealed class ScheduleService(
     ScheduleOwnership ownership,
     ScheduleQueue queue,
     TargetResolver resolver,
+    LiveClusters clusters,
     EventLog events,
     TimeProvider time
 )
@@ -103,7 +105,7 @@ internal sealed class ScheduleService(
                     s.Id,
                     s.Tool,
                     s.Cluster,
-                    s.Targets,
+                    UpdateNames(s.Targets, s.Cluster, time.GetUtcNow()),
                     ScheduleResources.List(s, resolver),
                     DescribeTiming(s),
                     s.TryGetTiming(),
@@ -277,7 +279,7 @@ internal sealed class ScheduleService(
                 ? [next, .. timing?.GetRunsAfter(next).Take(MaxUpcoming - 1) ?? []]
                 : [],
             Cluster = schedule.Cluster,
-            Targets = schedule.Targets,
+            Targets = UpdateNames(schedule.Targets, schedule.Cluster, time.GetUtcNow()),
             Resources = ScheduleResources.List(schedule, resolver),
             Paused = schedule.Paused,
             PausedReason = schedule.Paused ? schedule.PausedReason : null,
@@ -291,7 +293,10 @@ internal sealed class ScheduleService(
     private static string DescribeTiming(ScheduleEntity schedule) =>
         schedule.TryGetTiming()?.Describe() ?? schedule.Schedule;
 
-    private static ScheduleRunView ToView(ScheduleRunEntity run, Caller caller)
+    private string UpdateNames(string targets, string cluster, DateTimeOffset at) =>
+        GuestMentionFinder.UpdateNames(targets, clusters.Find(cluster), at, _ => true);
+
+    private ScheduleRunView ToView(ScheduleRunEntity run, Caller caller)
     {
         // The error of a failed run can quote a command's output.
         var hidesError =
@@ -303,7 +308,7 @@ internal sealed class ScheduleService(
             run.ScheduleId,
             run.Cluster,
             run.Tool,
-            run.Targets,
+            UpdateNames(run.Targets, run.Cluster, run.DueAt),
             run.DueAt,
             run.FinishedAt,
             run.Status,

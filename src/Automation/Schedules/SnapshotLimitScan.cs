@@ -40,22 +40,26 @@ internal sealed class SnapshotLimitScan(ScheduleStore store) : IHealthScanStep
         }
 
         var summary = unlimited is [var only]
-            ? $"The schedule {ScheduleService.Describe(only)} never deletes its snapshots."
+            ? $"The schedule {Describe(only)} never deletes its snapshots."
             : $"{Plural.Format(unlimited.Count, "schedule")} never delete their snapshots.";
         var listed = unlimited.Take(MaxListed).ToList();
         scan.AddRecommendation(
             Kind,
             ResourceRef.Cluster,
             summary,
-            [.. listed.Select(s => new Evidence("schedule", ScheduleService.Describe(s)))]
+            [.. listed.Select(s => new Evidence("schedule", Describe(s)))]
         );
         scan.Recommendations[^1] = scan.Recommendations[^1] with { Proposals = listed.ConvertAll(CreateFix) };
-    }
 
-    private static ProposedCall CreateFix(ScheduleEntity schedule) =>
-        new(
-            SnapshotLimitTools.ToolName,
-            new JsonObject { ["id"] = schedule.Id }.ToJsonString(),
-            $"Limit the snapshots of {ScheduleService.Describe(schedule.Tool, schedule.Targets)}"
-        );
+        string UpdateNames(string text) => GuestMentionFinder.UpdateNames(text, scan.Cluster, scan.StartedAt, _ => true);
+
+        string Describe(ScheduleEntity schedule) => UpdateNames(ScheduleService.Describe(schedule));
+
+        ProposedCall CreateFix(ScheduleEntity schedule) =>
+            new(
+                SnapshotLimitTools.ToolName,
+                new JsonObject { ["id"] = schedule.Id }.ToJsonString(),
+                $"Limit the snapshots of {ScheduleService.Describe(schedule.Tool, UpdateNames(schedule.Targets))}"
+            );
+    }
 }

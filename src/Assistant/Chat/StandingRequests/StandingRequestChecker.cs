@@ -137,9 +137,9 @@ internal sealed class StandingRequestChecker(
     }
 
     /// <summary>Sets the last report, and drops the question, which was meant for a condition that is met.</summary>
-    private static void EndUnmet(StandingRequestEntity request, string reason)
+    private void EndUnmet(StandingRequestEntity request, string reason)
     {
         request.Question = null;
-        request.PendingReport = $"The request “{request.Description}” has ended. {reason}";
+        request.PendingReport = $"The request “{request.Describe(clusters)}” has ended. {reason}";
     }
 }

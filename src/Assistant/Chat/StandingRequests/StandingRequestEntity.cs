@@ -1,3 +1,5 @@
+using Jarvis.Integrations.Clusters;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
@@ -74,6 +76,12 @@ internal sealed class StandingRequestEntity : IUserOwned, IClusterOwned
             ExpiresAt = at,
             NextRunAt = at,
         };
+
+    /// <summary>Returns the description with the current name of the request's guest.</summary>
+    public string Describe(LiveClusters clusters) =>
+        GuestMentionFinder.UpdateNames(Description, clusters.Find(Cluster), CreatedAt, vmid =>
+            vmid == ResourceRef.Parse(Target).Vmid
+        );
 
     /// <summary>Falls back to UTC, because an update of the system can remove a time zone.</summary>
     public TimeZoneInfo GetZone() => TimeZones.Find(TimeZone) ?? TimeZoneInfo.Utc;

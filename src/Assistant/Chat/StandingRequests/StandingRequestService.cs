@@ -78,7 +78,7 @@ internal sealed class StandingRequestService(
         new(
             request.Id,
             request.Kind,
-            request.Description,
+            request.Describe(clusters),
             request.Condition is null
                 ? null
                 : request.PendingReport ?? ConditionCheck.Create(request, clusters, time.GetUtcNow()).Summarize(),

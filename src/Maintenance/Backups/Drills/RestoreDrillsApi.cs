@@ -41,7 +41,14 @@ internal static class RestoreDrillsApi
         foreach (var live in selected)
         {
             var visibleVmids = live.CanSeeAll() ? null : live.Current.View.Guests.Select(g => g.Vmid).ToList();
-            drills.AddRange(await store.ListAsync(live.Key, visibleVmids, cancellationToken));
+            drills.AddRange(
+                from drill in await store.ListAsync(live.Key, visibleVmids, cancellationToken)
+                let name = new GuestResolver(live, drill.StartedAt).Read(drill.Vmid, GuestProperty.Name)
+                select drill with
+                {
+                    Name = name ?? drill.Name,
+                }
+            );
         }
 
         return TypedResults.Ok(new RestoreDrillList([.. drills.OrderByDescending(d => d.StartedAt)]));

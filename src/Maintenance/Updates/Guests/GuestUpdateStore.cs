@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Jarvis.Integrations.Clusters;
+using Jarvis.Monitoring.Problems;
 using Jarvis.Operations.Guests;
 using Jarvis.Platform.Core;
 
@@ -34,6 +35,8 @@ internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs, ManagedSna
                 if (cluster.CanSeeGuest(update.Vmid) && !cluster.Ledger.IsEarlierRecord(update.Vmid, update.StartedAt))
                 {
                     var shown = update.IsUnfinished() && run is null ? update.MarkInterrupted() : update;
+                    var name = new GuestResolver(cluster, update.StartedAt).Read(update.Vmid, GuestProperty.Name);
+                    shown = shown with { Name = name ?? shown.Name };
                     var isGone =
                         !shown.IsUnfinished() && !existing.Contains((shown.Vmid, shown.Snapshot ?? shown.Backup));
                     updates.Add(isGone ? shown with { Snapshot = null, Backup = null } : shown);
