@@ -55,6 +55,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world, Measurem
             .. await PowerSteps.CheckAsync(world),
             .. await AppSteps.CheckAsync(world, _texts),
             .. TelegramSteps.Check(world, problems, _texts),
+            .. await IdentityChecks.RunAsync(world, messages),
             .. await CheckTextsAsync(problems, messages),
         ];
     }

@@ -60,6 +60,8 @@ internal static class ConsistencySteps
         HardwareSteps.ApplyRecommendationAsync,
         JobSteps.EditWhileOffAsync,
         SettingSteps.ToggleStorageAsync,
+        IdentitySteps.RenameAsync,
+        IdentitySteps.DeleteOrReuseAsync,
     ];
 
     private static async Task<string?> TogglePowerAsync(ConsistencyWorld world)
@@ -189,7 +191,7 @@ internal static class ConsistencySteps
     private static Task<string?> SilenceAsync(ConsistencyWorld world) =>
         HandleProblemAsync(world, "silence", new { minutes = 1_000, reason = "Known" });
 
-    private static async Task<string?> RunHealthCheckAsync(ConsistencyWorld world)
+    public static async Task<string?> RunHealthCheckAsync(ConsistencyWorld world)
     {
         var before = (await world.GetAsync("/api/findings")).GetProperty("lastCheckAt").ToString();
         await world.SendAsync(HttpMethod.Post, "/api/findings/round");

@@ -23,6 +23,29 @@ public sealed class ConsistencyTests
         await PlayAsync(world, seed, Bench.Long ? 30 : 10, _ => world.Pick(ConsistencySteps.All));
     }
 
+    [Fact]
+    public Task A_guest_that_is_renamed_deleted_and_replaced_leaves_no_stale_name_or_count() =>
+        PlaySequenceAsync(
+            IdentitySteps.CrashWithRecordsAsync,
+            world => IdentitySteps.RenameAsync(world, IdentitySteps.Cache),
+            world => IdentitySteps.DeleteAsync(world, IdentitySteps.Cache),
+            world => IdentitySteps.ReuseAsync(world, IdentitySteps.Cache)
+        );
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task The_digest_and_the_next_health_check_follow_a_guest_that_is_renamed_moved_and_replaced() =>
+        PlaySequenceAsync(
+            IdentitySteps.CrashWithRecordsAsync,
+            world => IdentitySteps.RenameAsync(world, IdentitySteps.Cache),
+            IdentitySteps.SendDigestAsync,
+            IdentitySteps.MoveAsync,
+            world => IdentitySteps.DeleteAsync(world, IdentitySteps.Cache),
+            world => IdentitySteps.ReuseAsync(world, IdentitySteps.Cache),
+            ConsistencySteps.RunHealthCheckAsync,
+            world => IdentitySteps.RenameAsync(world, IdentitySteps.Cache)
+        );
+
     /// <summary>A random sequence rarely has all of these steps in this order.</summary>
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]

@@ -46,6 +46,12 @@ internal sealed class ConsistencyWorld(
     /// <summary>The problems that a user silenced. They send no more messages, not even their end.</summary>
     public HashSet<string> Silenced { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The names of the guests that a step has renamed or deleted.</summary>
+    public List<FormerName> FormerNames { get; } = [];
+
+    /// <summary>When a step last gave each VMID to a new guest.</summary>
+    public Dictionary<int, DateTimeOffset> ReusedAt { get; } = [];
+
     public TenantState Tenant { get; } = new();
 
     /// <summary>The messages that the Telegram bot has sent, as their users see them now.</summary>
