@@ -1,9 +1,11 @@
+using Dapper;
 using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Platform.Events;
 
 /// <summary>Reads stored events on separate connections, so that it never blocks the writer.</summary>
+[StrictTypes]
 internal sealed class EventReader(SqliteFile file)
 {
     private const int MaxBranches = 32;
@@ -20,14 +22,14 @@ internal sealed class EventReader(SqliteFile file)
     public List<EventRow> ReadAfter(long id, int limit)
     {
         using var connection = file.OpenReader();
-        using var command = CreateCommand(
-            connection,
+        var rows = connection.Query<StoredEventRow>(
             $"""
-            SELECT {Columns} FROM events e LEFT JOIN event_texts t ON t.id = e.id WHERE e.id > $0 ORDER BY e.id LIMIT $1
+            SELECT {Columns} FROM events e LEFT JOIN event_texts t ON t.id = e.id
+            WHERE e.id > @id ORDER BY e.id LIMIT @limit
             """,
-            [id, Math.Clamp(limit, 1, EventQuery.MaxLimit)]
+            new { id, limit = Math.Clamp(limit, 1, EventQuery.MaxLimit) }
         );
-        return ReadRows(command);
+        return [.. rows.Select(ToEvent)];
     }
 
     public List<EventRow> ReadAfter(long id, string type, int limit)
@@ -39,92 +41,57 @@ internal sealed class EventReader(SqliteFile file)
             return [];
         }
 
-        var ids = string.Join(
-            " UNION ALL ",
-            types.Select(
-                (_, i) =>
-                    $"SELECT id FROM (SELECT id FROM events WHERE type = ${i + 2} AND id > $0 ORDER BY id LIMIT $1)"
-            )
+        var rows = connection.Query<StoredEventRow>(
+            BuildPageSql(BuildTypeBranches(types), ["id > @id"], "ASC"),
+            new
+            {
+                id,
+                limit = Math.Clamp(limit, 1, EventQuery.MaxLimit),
+                types = SqlList.From(types),
+            }
         );
-        using var command = CreateCommand(
-            connection,
-            $"""
-            SELECT {Columns} FROM ({ids} ORDER BY id LIMIT $1) p JOIN events e ON e.id = p.id LEFT JOIN event_texts t ON t.id = e.id ORDER BY e.id
-            """,
-            [id, Math.Clamp(limit, 1, EventQuery.MaxLimit), .. types]
-        );
-        return ReadRows(command);
+        return [.. rows.Select(ToEvent)];
     }
 
     public EventPage Read(EventQuery query)
     {
         using var connection = file.OpenReader();
         var limit = Math.Clamp(query.Limit, 1, EventQuery.MaxLimit);
-        var newest = ReadLastId(connection);
-        var values = new List<object>();
-        string AddParameter(object value)
+        var newest = connection.ExecuteScalar<long>("SELECT coalesce(max(id), 0) FROM events");
+        var types = query.Type is null ? [] : FindMatchingTypes(connection, query.Type);
+        if (query.Type is not null && types.Count == 0)
         {
-            values.Add(value);
-            return $"${values.Count - 1}";
+            return new EventPage([], null, newest);
         }
 
-        var where = new List<string>();
-        if (query.Before is { } before)
-        {
-            where.Add($"id < {AddParameter(before)}");
-        }
-
-        if (query.After is { } after)
-        {
-            where.Add($"id > {AddParameter(after)}");
-        }
-
-        if (query.Source is { } source)
-        {
-            where.Add($"source = {AddParameter((long)source)}");
-        }
-
-        if (query.Cluster is { } cluster)
-        {
-            where.Add(
-                query.IncludeServerEvents
-                    ? $"(cluster = {AddParameter(cluster)} OR cluster IS NULL OR cluster GLOB '_*')"
-                    : $"cluster = {AddParameter(cluster)}"
-            );
-        }
-
-        if (query.Node is { } node)
-        {
-            where.Add($"node = {AddParameter(node)}");
-        }
-
-        if (query.Target is { } target)
-        {
-            where.Add($"target = {AddParameter(target)}");
-        }
-
-        if (query.Correlation is { } correlation)
-        {
-            where.Add($"correlation = {AddParameter(correlation)}");
-        }
-
-        if (query.From is { } from)
-        {
-            where.AddRange(BuildTimeTerms(connection, AddParameter, ">=", from));
-        }
-
-        if (query.To is { } to)
-        {
-            where.AddRange(BuildTimeTerms(connection, AddParameter, "<=", to));
-        }
+        var from = query.From?.ToUnixTimeMilliseconds();
+        var to = query.To?.ToUnixTimeMilliseconds();
+        var firstId = from is null ? null : FindFirstId(connection, from.Value);
+        var lastId = to is null ? null : FindLastId(connection, to.Value);
+        var clusterTerm = query.IncludeServerEvents
+            ? "(cluster = @Cluster OR cluster IS NULL OR cluster GLOB '_*')"
+            : "cluster = @Cluster";
+        (object? Value, string Term)[] filters =
+        [
+            (query.Before, "id < @Before"),
+            (query.After, "id > @After"),
+            (query.Source, "source = @source"),
+            (query.Cluster, clusterTerm),
+            (query.Node, "node = @Node"),
+            (query.Target, "target = @Target"),
+            (query.Correlation, "correlation = @Correlation"),
+            (from, "+at >= @from"),
+            (firstId, "id >= @firstId"),
+            (to, "+at <= @to"),
+            (lastId, "id <= @lastId"),
+        ];
+        var where = filters.Where(filter => filter.Value is not null).Select(filter => filter.Term).ToList();
 
         // Filtered in SQL, so that hidden events do not shorten the page.
         if (query.Audience is { HiddenFamilies.Count: > 0 } audience)
         {
-            var families = string.Join(',', audience.HiddenFamilies.Select(AddParameter));
-            var isOwn = audience.User is { } user
-                ? $" OR (+actor = {AddParameter(user)} AND +at >= {AddParameter(audience.UserSince.ToUnixTimeMilliseconds())})"
-                : "";
+            const string families = "SELECT value FROM json_each(@hiddenFamilies)";
+            var isOwn = audience.User is null ? "" : " OR (+actor = @user AND +at >= @userSince)";
             where.Add($"(substr(type, 1, instr(type || '.', '.') - 1) NOT IN ({families}){isOwn})");
         }
 
@@ -134,25 +101,17 @@ internal sealed class EventReader(SqliteFile file)
             where.Add($"+type NOT LIKE '%{EventQuery.ConvertedSuffix}'");
         }
 
-        // One UNION branch per value of an indexed column, each ordered by ID, so that SQLite sorts at most one page
-        // per branch.
         var branches = new List<string> { "" };
         var hasIndexedFilter = query.Target is not null || query.Correlation is not null;
-        if (query.Type is { } type)
+        if (query.Type is not null)
         {
-            var types = FindMatchingTypes(connection, type);
-            if (types.Count == 0)
-            {
-                return new EventPage([], null, newest);
-            }
-
             if (hasIndexedFilter || types.Count > MaxBranches)
             {
-                where.Add($"+type IN ({string.Join(',', types.Select(AddParameter))})");
+                where.Add("+type IN (SELECT value FROM json_each(@types))");
             }
             else
             {
-                branches = [.. types.Select(t => $"type = {AddParameter(t)}")];
+                branches = BuildTypeBranches(types);
             }
 
             hasIndexedFilter = true;
@@ -173,21 +132,29 @@ internal sealed class EventReader(SqliteFile file)
             }
         }
 
-        var ids = string.Join(
-            " UNION ALL ",
-            branches.Select(branch =>
-                $"SELECT id FROM (SELECT id FROM events {BuildWhereClause([branch, .. where])} ORDER BY id DESC LIMIT {limit + 1})"
-            )
+        var stored = connection.Query<StoredEventRow>(
+            BuildPageSql(branches, where, "DESC"),
+            new
+            {
+                query.Before,
+                query.After,
+                source = (long?)query.Source,
+                query.Cluster,
+                query.Node,
+                query.Target,
+                query.Correlation,
+                from,
+                firstId,
+                to,
+                lastId,
+                hiddenFamilies = SqlList.From(query.Audience?.HiddenFamilies ?? []),
+                user = query.Audience?.User,
+                userSince = query.Audience?.UserSince.ToUnixTimeMilliseconds(),
+                types = SqlList.From(types),
+                limit = limit + 1,
+            }
         );
-        using var command = CreateCommand(
-            connection,
-            $"""
-            SELECT {Columns} FROM ({ids} ORDER BY id DESC LIMIT {limit + 1}) p
-            JOIN events e ON e.id = p.id LEFT JOIN event_texts t ON t.id = e.id ORDER BY e.id DESC
-            """,
-            values
-        );
-        var rows = ReadRows(command);
+        var rows = stored.Select(ToEvent).ToList();
         if (query.Audience is not null)
         {
             rows = [.. rows.Select(query.Audience.Filter).OfType<EventRow>()];
@@ -198,11 +165,27 @@ internal sealed class EventReader(SqliteFile file)
             : new EventPage(rows[..limit], rows[limit - 1].Id, newest);
     }
 
-    private static long ReadLastId(SqliteConnection connection)
+    /// <summary>
+    /// Uses one UNION branch per value of an indexed column, each ordered by ID, so that SQLite sorts at most one page
+    /// per branch.
+    /// </summary>
+    private static string BuildPageSql(List<string> branches, List<string> where, string direction)
     {
-        using var command = CreateCommand(connection, "SELECT coalesce(max(id), 0) FROM events", []);
-        return (long)command.ExecuteScalar()!;
+        var page = $"ORDER BY id {direction} LIMIT @limit";
+        var ids = string.Join(
+            " UNION ALL ",
+            branches.Select(branch =>
+                $"SELECT id FROM (SELECT id FROM events {BuildWhereClause([branch, .. where])} {page})"
+            )
+        );
+        return $"""
+            SELECT {Columns} FROM ({ids} {page}) p
+            JOIN events e ON e.id = p.id LEFT JOIN event_texts t ON t.id = e.id ORDER BY e.id {direction}
+            """;
     }
+
+    private static List<string> BuildTypeBranches(List<string> types) =>
+        [.. Enumerable.Range(0, types.Count).Select(index => $"type = @types ->> {index}")];
 
     private static string BuildWhereClause(IEnumerable<string> terms)
     {
@@ -210,100 +193,70 @@ internal sealed class EventReader(SqliteFile file)
         return condition.Length == 0 ? "" : "WHERE " + condition;
     }
 
-    private static List<string> BuildTimeTerms(
-        SqliteConnection connection,
-        Func<object, string> addParameter,
-        string comparison,
-        DateTimeOffset time
-    )
-    {
-        var at = time.ToUnixTimeMilliseconds();
-        List<string> terms = [$"+at {comparison} {addParameter(at)}"];
-
-        // If the clock has never gone back, IDs are in time order, so the time bound can be converted to an ID bound.
-        using var command = CreateCommand(
-            connection,
-            comparison == ">="
-                ? "SELECT min(id) FROM (SELECT id FROM events WHERE at = (SELECT min(at) FROM events WHERE at "
-                    + ">= $0)) WHERE (SELECT in_order FROM head) = 1"
-                : "SELECT max(id) FROM (SELECT id FROM events WHERE at = (SELECT max(at) FROM events WHERE at "
-                    + "<= $0)) WHERE (SELECT in_order FROM head) = 1",
-            [at]
-        );
-        if (command.ExecuteScalar() is long id)
-        {
-            terms.Add($"id {comparison} {addParameter(id)}");
-        }
-
-        return terms;
-    }
-
-    private static List<string> FindMatchingTypes(SqliteConnection connection, string type)
-    {
-        using var command = CreateCommand(
-            connection,
+    // If the clock has never gone back, IDs are in time order, so a time bound can be converted to an ID bound.
+    private static long? FindFirstId(SqliteConnection connection, long from) =>
+        connection.ExecuteScalar<long?>(
             """
-            WITH RECURSIVE seen(type) AS (
-                SELECT min(type) FROM events WHERE type >= $0 AND type < $0 || '/'
-                UNION ALL SELECT (SELECT min(type) FROM events WHERE type > seen.type AND type < $0 || '/') FROM seen WHERE seen.type IS NOT NULL)
-            SELECT type FROM seen WHERE type = $0 OR type LIKE $1 LIMIT 1000
+            SELECT min(id) FROM (SELECT id FROM events WHERE at = (SELECT min(at) FROM events WHERE at >= @from))
+            WHERE (SELECT in_order FROM head) = 1
             """,
-            [type.TrimEnd('.'), type.TrimEnd('.') + ".%"]
+            new { from }
         );
-        using var reader = command.ExecuteReader();
-        var types = new List<string>();
-        while (reader.Read())
-        {
-            types.Add(reader.GetString(0));
-        }
 
-        return types;
-    }
+    private static long? FindLastId(SqliteConnection connection, long to) =>
+        connection.ExecuteScalar<long?>(
+            """
+            SELECT max(id) FROM (SELECT id FROM events WHERE at = (SELECT max(at) FROM events WHERE at <= @to))
+            WHERE (SELECT in_order FROM head) = 1
+            """,
+            new { to }
+        );
 
-    private static List<EventRow> ReadRows(SqliteCommand command)
-    {
-        using var reader = command.ExecuteReader();
-        var rows = new List<EventRow>();
-        while (reader.Read())
-        {
-            var type = reader.GetString(2);
-            var summary = GetNullableString(reader, 10);
-            rows.Add(
-                new EventRow(
-                    reader.GetInt64(0),
-                    DateTimeOffset.FromUnixTimeMilliseconds(reader.GetInt64(1)),
-                    new NewEvent
-                    {
-                        Type = type,
-                        Severity = (Severity)reader.GetInt32(3),
-                        Source = (Source)reader.GetInt32(4),
-                        Actor = GetNullableString(reader, 5),
-                        Cluster = GetNullableString(reader, 6),
-                        Node = GetNullableString(reader, 7),
-                        Target = GetNullableString(reader, 8),
-                        Correlation = GetNullableString(reader, 9),
-                        Summary = summary ?? "(text deleted)",
-                        Data = EventDataUpgrade.Read(type, summary, GetNullableString(reader, 11)),
-                    }
-                )
-            );
-        }
+    private static List<string> FindMatchingTypes(SqliteConnection connection, string type) =>
+        connection
+            .Query<string>(
+                """
+                WITH RECURSIVE seen(type) AS (
+                    SELECT min(type) FROM events WHERE type >= @prefix AND type < @prefix || '/'
+                    UNION ALL SELECT (SELECT min(type) FROM events WHERE type > seen.type AND type < @prefix || '/')
+                    FROM seen WHERE seen.type IS NOT NULL)
+                SELECT type FROM seen WHERE type = @prefix OR type LIKE @prefix || '.%' LIMIT 1000
+                """,
+                new { prefix = type.TrimEnd('.') }
+            )
+            .ToList();
 
-        return rows;
-    }
+    private static EventRow ToEvent(StoredEventRow row) =>
+        new(
+            row.Id,
+            DateTimeOffset.FromUnixTimeMilliseconds(row.At),
+            new NewEvent
+            {
+                Type = row.Type,
+                Severity = (Severity)row.Severity,
+                Source = (Source)row.Source,
+                Actor = row.Actor,
+                Cluster = row.Cluster,
+                Node = row.Node,
+                Target = row.Target,
+                Correlation = row.Correlation,
+                Summary = row.Summary ?? "(text deleted)",
+                Data = EventDataUpgrade.Read(row.Type, row.Summary, row.Data),
+            }
+        );
 
-    private static string? GetNullableString(SqliteDataReader reader, int column) =>
-        reader.IsDBNull(column) ? null : reader.GetString(column);
-
-    private static SqliteCommand CreateCommand(SqliteConnection connection, string sql, List<object> values)
-    {
-        var command = connection.CreateCommand();
-        command.CommandText = sql;
-        for (var i = 0; i < values.Count; i++)
-        {
-            command.Parameters.AddWithValue($"${i}", values[i]);
-        }
-
-        return command;
-    }
+    internal sealed record StoredEventRow(
+        long Id,
+        long At,
+        string Type,
+        int Severity,
+        int Source,
+        string? Actor,
+        string? Cluster,
+        string? Node,
+        string? Target,
+        string? Correlation,
+        string? Summary,
+        string? Data
+    );
 }

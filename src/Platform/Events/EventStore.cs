@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Dapper;
 using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
@@ -6,6 +7,7 @@ using SQLitePCL;
 namespace Jarvis.Platform.Events;
 
 /// <summary>The only writer of <c>events.db</c>. After any exception, dispose it and open a new instance.</summary>
+[StrictTypes]
 internal sealed class EventStore : IDisposable
 {
     private const int DbStatusCacheWrite = 9;
@@ -17,9 +19,6 @@ internal sealed class EventStore : IDisposable
     private readonly ChainKey _key;
     private readonly TimeProvider _time;
     private readonly EventChain _chain = new();
-    private readonly SqliteCommand _insertRow;
-    private readonly SqliteCommand _insertText;
-    private readonly SqliteCommand _saveHead;
     private Head _head;
     private long _walPages;
     private long _copiedPages;
@@ -27,43 +26,10 @@ internal sealed class EventStore : IDisposable
     public EventStore(SqliteFile file, string keyPath, TimeProvider time)
     {
         _time = time;
-        _connection = file.OpenWriter(cacheKiB: 4000);
+        _connection = file.OpenWriter(cacheKiB: 4000, autoCheckpoint: false);
         try
         {
             _key = ChainKey.Load(keyPath);
-            Execute("PRAGMA wal_autocheckpoint = 0");
-            _insertRow = Prepare(
-                "INSERT INTO events VALUES ($id, $at, $type, $severity, $source, $actor, $cluster, $node, $target, $correlation, $digest, $hash)",
-                "$id",
-                "$at",
-                "$type",
-                "$severity",
-                "$source",
-                "$actor",
-                "$cluster",
-                "$node",
-                "$target",
-                "$correlation",
-                "$digest",
-                "$hash"
-            );
-            _insertText = Prepare(
-                "INSERT INTO event_texts VALUES ($id, $salt, $summary, $data)",
-                "$id",
-                "$salt",
-                "$summary",
-                "$data"
-            );
-            _saveHead = Prepare(
-                "INSERT OR REPLACE INTO head VALUES (1, $id, $hash, $signature, $at, $in_order, $day, $bytes)",
-                "$id",
-                "$hash",
-                "$signature",
-                "$at",
-                "$in_order",
-                "$day",
-                "$bytes"
-            );
             _head = LoadHead();
 
             // A test write, so that the log is not reported as recovered while the disk is still full.
@@ -96,13 +62,24 @@ internal sealed class EventStore : IDisposable
         var head = _head with { At = at, InOrder = _head.InOrder && at >= _head.At };
         using (var transaction = _connection.BeginTransaction(deferred: false))
         {
-            _insertRow.Transaction = _insertText.Transaction = transaction;
+            var inserts = new List<EventInsert>(events.Count);
             foreach (var pending in events)
             {
-                head = Insert(pending, head, at);
+                var insert = CreateInsert(pending, head, at);
+                inserts.Add(insert);
+                head = head with { Id = insert.Id, Hash = (byte[])insert.Hash };
                 rows.Add(new EventRow(head.Id, DateTimeOffset.FromUnixTimeMilliseconds(at), pending.Event));
             }
 
+            _connection.Execute(
+                """
+                INSERT INTO events VALUES (
+                    @Id, @At, @Type, @Severity, @Source, @Actor, @Cluster, @Node, @Target, @Correlation, @Digest, @Hash);
+                INSERT INTO event_texts VALUES (@Id, @Salt, @Summary, @Data)
+                """,
+                inserts,
+                transaction
+            );
             head = head with { Day = Today, Bytes = BytesWrittenToday };
             SaveHead(transaction, head);
             transaction.Commit();
@@ -118,15 +95,14 @@ internal sealed class EventStore : IDisposable
     /// </summary>
     public bool DeleteExpired(DateTimeOffset cutoff, int maxRows)
     {
-        var through = (long)ExecuteScalar("SELECT coalesce(max(through), 0) FROM checkpoints")!;
-        var first = ExecuteScalar("SELECT min(id) FROM events") as long? ?? long.MaxValue;
+        var through = _connection.ExecuteScalar<long>("SELECT coalesce(max(through), 0) FROM checkpoints");
+        var first = _connection.ExecuteScalar<long?>("SELECT min(id) FROM events") ?? long.MaxValue;
         if (first > through)
         {
-            var firstKeptId =
-                ExecuteScalar(
-                    "SELECT id FROM events WHERE at >= $0 ORDER BY id LIMIT 1",
-                    cutoff.ToUnixTimeMilliseconds()
-                ) as long?
+            var firstKeptId = _connection.ExecuteScalar<long?>(
+                "SELECT id FROM events WHERE at >= @cutoff ORDER BY id LIMIT 1",
+                new { cutoff = cutoff.ToUnixTimeMilliseconds() }
+            )
                 ?? _head.Id + 1;
             if (firstKeptId - 1 <= through)
             {
@@ -134,25 +110,28 @@ internal sealed class EventStore : IDisposable
             }
 
             through = firstKeptId - 1;
-            var hash = (byte[])ExecuteScalar("SELECT hash FROM events WHERE id = $0", through)!;
-            Execute(
-                "INSERT INTO checkpoints VALUES ($0, $1, $2, $3)",
-                through,
-                hash,
-                _time.GetUtcNow().ToUnixTimeMilliseconds(),
-                _key.Sign("through", through, hash)
+            var hash = _connection.QueryFirst<byte[]>("SELECT hash FROM events WHERE id = @through", new { through });
+            _connection.Execute(
+                "INSERT INTO checkpoints VALUES (@through, @hash, @at, @signature)",
+                new
+                {
+                    through,
+                    hash = (object)hash,
+                    at = _time.GetUtcNow().ToUnixTimeMilliseconds(),
+                    signature = (object)_key.Sign("through", through, hash),
+                }
             );
         }
 
         using (var transaction = _connection.BeginTransaction(deferred: false))
         {
             var last = Math.Min(through, first + maxRows - 1);
-            Execute("DELETE FROM event_texts WHERE id <= $0", last);
-            Execute("DELETE FROM events WHERE id <= $0", last);
+            _connection.Execute("DELETE FROM event_texts WHERE id <= @last", new { last }, transaction);
+            _connection.Execute("DELETE FROM events WHERE id <= @last", new { last }, transaction);
             transaction.Commit();
         }
 
-        Execute("PRAGMA incremental_vacuum(1000)");
+        _connection.Execute("PRAGMA incremental_vacuum(1000)");
         TrackWritesAndCheckpoint();
         return true;
     }
@@ -164,19 +143,27 @@ internal sealed class EventStore : IDisposable
     public bool DeleteExpiredTexts(IEnumerable<string> types, DateTimeOffset cutoff, int maxRows)
     {
         // Overwrite the deleted texts in the file too.
-        Execute("PRAGMA secure_delete = ON");
+        _connection.Execute("PRAGMA secure_delete = ON");
         var hasMore = false;
         foreach (var type in types)
         {
-            using var command = CreateCommand(
-                "DELETE FROM event_texts WHERE id IN (SELECT e.id FROM events e JOIN event_texts t ON t.id = "
-                    + "e.id WHERE e.type = $0 AND e.at < $1 LIMIT $2)",
-                [type, cutoff.ToUnixTimeMilliseconds(), maxRows]
+            var deleted = _connection.Execute(
+                """
+                DELETE FROM event_texts WHERE id IN (
+                    SELECT e.id FROM events e JOIN event_texts t ON t.id = e.id
+                    WHERE e.type = @type AND e.at < @cutoff LIMIT @maxRows)
+                """,
+                new
+                {
+                    type,
+                    cutoff = cutoff.ToUnixTimeMilliseconds(),
+                    maxRows,
+                }
             );
-            hasMore |= command.ExecuteNonQuery() == maxRows;
+            hasMore |= deleted == maxRows;
         }
 
-        Execute("PRAGMA secure_delete = OFF");
+        _connection.Execute("PRAGMA secure_delete = OFF");
         TrackWritesAndCheckpoint();
         return hasMore;
     }
@@ -185,7 +172,7 @@ internal sealed class EventStore : IDisposable
     {
         try
         {
-            Execute("PRAGMA wal_checkpoint(TRUNCATE)");
+            _connection.Execute("PRAGMA wal_checkpoint(TRUNCATE)");
         }
         catch (SqliteException)
         {
@@ -195,7 +182,7 @@ internal sealed class EventStore : IDisposable
         _connection.Dispose();
     }
 
-    private Head Insert(PendingEvent pending, Head head, long at)
+    private EventInsert CreateInsert(PendingEvent pending, Head head, long at)
     {
         var id = head.Id + 1;
         var newEvent = pending.Event;
@@ -216,8 +203,7 @@ internal sealed class EventStore : IDisposable
                 digest
             )
         );
-        Bind(
-            _insertRow,
+        return new(
             id,
             at,
             newEvent.Type,
@@ -229,40 +215,38 @@ internal sealed class EventStore : IDisposable
             newEvent.Target,
             newEvent.Correlation,
             digest,
-            hash
+            hash,
+            pending.Salt,
+            newEvent.Summary,
+            pending.DataText
         );
-        _insertRow.ExecuteNonQuery();
-        Bind(_insertText, id, pending.Salt, newEvent.Summary, pending.DataText);
-        _insertText.ExecuteNonQuery();
-        return head with { Id = id, Hash = hash };
     }
 
-    private void SaveHead(SqliteTransaction transaction, Head head)
-    {
-        _saveHead.Transaction = transaction;
-        Bind(
-            _saveHead,
-            head.Id,
-            head.Hash,
-            _key.Sign("head", head.Id, head.Hash),
-            head.At,
-            head.InOrder ? 1L : 0L,
-            head.Day,
-            head.Bytes
+    private void SaveHead(SqliteTransaction transaction, Head head) =>
+        _connection.Execute(
+            "INSERT OR REPLACE INTO head VALUES (1, @Id, @hash, @signature, @At, @InOrder, @Day, @Bytes)",
+            new
+            {
+                head.Id,
+                hash = (object)head.Hash,
+                signature = (object)_key.Sign("head", head.Id, head.Hash),
+                head.At,
+                head.InOrder,
+                head.Day,
+                head.Bytes,
+            },
+            transaction
         );
-        _saveHead.ExecuteNonQuery();
-    }
 
     private Head LoadHead()
     {
-        var last = (long)
-            ExecuteScalar(
-                "SELECT max((SELECT coalesce(max(id), 0) FROM events), (SELECT coalesce(max(id), 0) FROM event_texts))"
-            )!;
-        using var command = _connection.CreateCommand();
-        command.CommandText = "SELECT id, hash, signature, at, in_order, day, bytes FROM head";
-        using var reader = command.ExecuteReader();
-        if (!reader.Read())
+        var last = _connection.ExecuteScalar<long>(
+            "SELECT max((SELECT coalesce(max(id), 0) FROM events), (SELECT coalesce(max(id), 0) FROM event_texts))"
+        );
+        var head = _connection.QueryFirstOrDefault<Head>(
+            "SELECT id, hash, at, in_order = 1 AS in_order, day, bytes FROM head"
+        );
+        if (head is null)
         {
             if (last > 0)
             {
@@ -272,15 +256,8 @@ internal sealed class EventStore : IDisposable
             return new Head(last, EventChain.InitialHash, 0, true, Today, 0);
         }
 
-        var head = new Head(
-            reader.GetInt64(0),
-            (byte[])reader[1],
-            reader.GetInt64(3),
-            reader.GetInt64(4) == 1,
-            reader.GetInt64(5),
-            reader.GetInt64(6)
-        );
-        if (!_key.Verify("head", head.Id, head.Hash, (byte[])reader[2]))
+        var signature = _connection.QueryFirst<byte[]>("SELECT signature FROM head");
+        if (!_key.Verify("head", head.Id, head.Hash, signature))
         {
             Damage = _key.IsNew
                 ? "events.key was missing, so a new key was created. Older signatures cannot be verified."
@@ -322,11 +299,7 @@ internal sealed class EventStore : IDisposable
         _walPages = CheckpointPages / 2;
         try
         {
-            using var command = CreateCommand("PRAGMA wal_checkpoint(PASSIVE)", []);
-            using var reader = command.ExecuteReader();
-            reader.Read();
-            var log = reader.GetInt64(1);
-            var copied = reader.GetInt64(2);
+            var (log, copied) = _connection.QueryFirst<WalCheckpoint>("PRAGMA wal_checkpoint(PASSIVE)");
             var pages = Math.Max(0, copied - _copiedPages);
             (_walPages, _copiedPages) = copied >= log ? (0, 0) : (_walPages, copied);
             return pages;
@@ -339,50 +312,29 @@ internal sealed class EventStore : IDisposable
         }
     }
 
-    private SqliteCommand Prepare(string sql, params ReadOnlySpan<string> names)
-    {
-        var command = _connection.CreateCommand();
-        command.CommandText = sql;
-        foreach (var name in names)
-        {
-            command.Parameters.Add(new SqliteParameter { ParameterName = name });
-        }
+    internal sealed record Head(long Id, byte[] Hash, long At, bool InOrder, long Day, long Bytes);
 
-        command.Prepare();
-        return command;
-    }
+    /// <summary>
+    /// A row of a batch, which prepares its statements once. In a batch, Dapper cuts a string to 4,000 characters and
+    /// takes a byte array for a list, so the data and the blobs are objects. The other texts have lower limits.
+    /// </summary>
+    internal sealed record EventInsert(
+        long Id,
+        long At,
+        string Type,
+        long Severity,
+        long Source,
+        string? Actor,
+        string? Cluster,
+        string? Node,
+        string? Target,
+        string? Correlation,
+        object Digest,
+        object Hash,
+        object Salt,
+        string Summary,
+        object? Data
+    );
 
-    private static void Bind(SqliteCommand command, params ReadOnlySpan<object?> values)
-    {
-        for (var i = 0; i < values.Length; i++)
-        {
-            command.Parameters[i].Value = values[i] ?? DBNull.Value;
-        }
-    }
-
-    private object? ExecuteScalar(string sql, params ReadOnlySpan<object> values)
-    {
-        using var command = CreateCommand(sql, values);
-        return command.ExecuteScalar();
-    }
-
-    private void Execute(string sql, params ReadOnlySpan<object> values)
-    {
-        using var command = CreateCommand(sql, values);
-        command.ExecuteNonQuery();
-    }
-
-    private SqliteCommand CreateCommand(string sql, ReadOnlySpan<object> values)
-    {
-        var command = _connection.CreateCommand();
-        command.CommandText = sql;
-        for (var i = 0; i < values.Length; i++)
-        {
-            command.Parameters.AddWithValue($"${i}", values[i]);
-        }
-
-        return command;
-    }
-
-    private sealed record Head(long Id, byte[] Hash, long At, bool InOrder, long Day, long Bytes);
+    internal sealed record WalCheckpoint(long Log, long Checkpointed);
 }

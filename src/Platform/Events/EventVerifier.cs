@@ -1,4 +1,5 @@
 using System.Globalization;
+using Dapper;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Platform.Events;
@@ -6,6 +7,7 @@ namespace Jarvis.Platform.Events;
 /// <summary>
 /// Verifies the hash chain one page at a time, so that write-ahead log checkpoints can run in between.
 /// </summary>
+[StrictTypes]
 internal sealed class EventVerifier(SqliteConnection connection)
 {
     private const int PageRows = 2000;
@@ -19,20 +21,19 @@ internal sealed class EventVerifier(SqliteConnection connection)
     public static bool IsTailValid(SqliteConnection connection, long id, byte[] hash, int rows)
     {
         var verifier = new EventVerifier(connection);
-        using (
-            var command = verifier.CreateCommand("SELECT id, hash FROM events WHERE id = $0", Math.Max(0, id - rows))
-        )
-        using (var reader = command.ExecuteReader())
+        var start = Math.Max(0, id - rows);
+        var startHash = connection.QueryFirstOrDefault<byte[]>(
+            "SELECT hash FROM events WHERE id = @start",
+            new { start }
+        );
+        if (startHash is null)
         {
-            if (reader.Read())
-            {
-                verifier._lastId = reader.GetInt64(0);
-                verifier._hash = (byte[])reader[1];
-            }
-            else
-            {
-                verifier.SkipRemoved();
-            }
+            verifier.SkipRemoved();
+        }
+        else
+        {
+            verifier._lastId = start;
+            verifier._hash = startHash;
         }
 
         return verifier.VerifyThrough(id, CancellationToken.None) is null
@@ -42,7 +43,12 @@ internal sealed class EventVerifier(SqliteConnection connection)
     public VerifyResult Verify(ChainKey key, CancellationToken cancellationToken)
     {
         var checkpoint = SkipRemoved();
-        var (end, headHash, signature, last) = ReadHead();
+        var (end, headHash, signature, last) = connection.QueryFirst<ChainEnd>(
+            """
+            SELECT h.id, h.hash, h.signature, l.id AS last_id
+            FROM (SELECT coalesce(max(id), 0) AS id FROM events) l LEFT JOIN head h
+            """
+        );
         if (end is null)
         {
             return last == 0 ? CreateResult(0, null, null) : CreateResult(0, 1, "The signed head is missing.");
@@ -107,32 +113,23 @@ internal sealed class EventVerifier(SqliteConnection connection)
 
     private (long Id, string Reason)? VerifyPage(long end)
     {
-        using var command = CreateCommand(
+        var page = connection.Query<HashedEvent>(
             """
             SELECT e.id, e.at, e.type, e.severity, e.source, e.actor, e.cluster, e.node, e.target, e.correlation,
                    e.digest, e.hash, t.salt, t.summary, t.data
-            FROM events e LEFT JOIN event_texts t ON t.id = e.id WHERE e.id > $0 AND e.id <= $1 ORDER BY e.id LIMIT $2
+            FROM events e LEFT JOIN event_texts t ON t.id = e.id
+            WHERE e.id > @after AND e.id <= @end ORDER BY e.id LIMIT @PageRows
             """,
-            _lastId,
-            end,
-            PageRows
+            new
+            {
+                after = _lastId,
+                end,
+                PageRows,
+            },
+            buffered: false
         );
-        using var reader = command.ExecuteReader();
-        while (reader.Read())
+        foreach (var row in page)
         {
-            var row = new ChainedRow(
-                reader.GetInt64(0),
-                reader.GetInt64(1),
-                reader.GetString(2),
-                reader.GetInt64(3),
-                reader.GetInt64(4),
-                GetNullableString(reader, 5),
-                GetNullableString(reader, 6),
-                GetNullableString(reader, 7),
-                GetNullableString(reader, 8),
-                GetNullableString(reader, 9),
-                (byte[])reader[10]
-            );
             if (row.Id != _lastId + 1)
             {
                 if (SkipRemoved() is null || _lastId < row.Id - 1)
@@ -143,22 +140,17 @@ internal sealed class EventVerifier(SqliteConnection connection)
                 return null;
             }
 
-            var hash = _chain.ComputeHash(_hash, row);
-            if (!hash.AsSpan().SequenceEqual((byte[])reader[11]))
+            var hash = _chain.ComputeHash(_hash, row.ToChainedRow());
+            if (!hash.AsSpan().SequenceEqual(row.Hash))
             {
                 return (row.Id, Invariant($"Row {row.Id} has been modified."));
             }
 
-            if (reader.IsDBNull(12))
+            if (row.Salt is null)
             {
                 _deletedTexts++;
             }
-            else if (
-                !_chain
-                    .ComputeTextDigest((byte[])reader[12], reader.GetString(13), GetNullableString(reader, 14))
-                    .AsSpan()
-                    .SequenceEqual(row.TextDigest)
-            )
+            else if (!_chain.ComputeTextDigest(row.Salt, row.Summary!, row.Data).AsSpan().SequenceEqual(row.Digest))
             {
                 return (row.Id, Invariant($"The text of row {row.Id} has been modified."));
             }
@@ -171,56 +163,49 @@ internal sealed class EventVerifier(SqliteConnection connection)
         return null;
     }
 
-    private (long Through, byte[] Hash, byte[] Signature)? SkipRemoved()
+    private RetentionCheckpoint? SkipRemoved()
     {
-        using var command = CreateCommand(
+        var checkpoint = connection.QueryFirstOrDefault<RetentionCheckpoint>(
             "SELECT through, hash, signature FROM checkpoints ORDER BY through DESC LIMIT 1"
         );
-        using var reader = command.ExecuteReader();
-        if (!reader.Read())
+        if (checkpoint is not null && checkpoint.Through > _lastId)
         {
-            return null;
-        }
-
-        var checkpoint = (reader.GetInt64(0), (byte[])reader[1], (byte[])reader[2]);
-        if (checkpoint.Item1 > _lastId)
-        {
-            _lastId = checkpoint.Item1;
-            _hash = checkpoint.Item2;
+            _lastId = checkpoint.Through;
+            _hash = checkpoint.Hash;
         }
 
         return checkpoint;
-    }
-
-    private (long? Id, byte[] Hash, byte[] Signature, long Last) ReadHead()
-    {
-        using var command = CreateCommand(
-            "SELECT h.id, h.hash, h.signature, l.id FROM (SELECT coalesce(max(id), 0) AS id FROM events) "
-                + "l LEFT JOIN head h"
-        );
-        using var reader = command.ExecuteReader();
-        reader.Read();
-        return reader.IsDBNull(0)
-            ? (null, [], [], reader.GetInt64(3))
-            : (reader.GetInt64(0), (byte[])reader[1], (byte[])reader[2], reader.GetInt64(3));
     }
 
     private static (long Id, string Reason) Missing(long id) => (id, Invariant($"Row {id} is missing."));
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 
-    private static string? GetNullableString(SqliteDataReader reader, int column) =>
-        reader.IsDBNull(column) ? null : reader.GetString(column);
+    internal sealed record RetentionCheckpoint(long Through, byte[] Hash, byte[] Signature);
 
-    private SqliteCommand CreateCommand(string sql, params ReadOnlySpan<object> values)
+    /// <summary>The signed head, whose members are null if it is missing, and the ID of the last row.</summary>
+    internal sealed record ChainEnd(long? Id, byte[]? Hash, byte[]? Signature, long LastId);
+
+    /// <summary>An event with its hashes. The salt and the summary are null once the text has been deleted.</summary>
+    internal sealed record HashedEvent(
+        long Id,
+        long At,
+        string Type,
+        long Severity,
+        long Source,
+        string? Actor,
+        string? Cluster,
+        string? Node,
+        string? Target,
+        string? Correlation,
+        byte[] Digest,
+        byte[] Hash,
+        byte[]? Salt,
+        string? Summary,
+        string? Data
+    )
     {
-        var command = connection.CreateCommand();
-        command.CommandText = sql;
-        for (var i = 0; i < values.Length; i++)
-        {
-            command.Parameters.AddWithValue($"${i}", values[i]);
-        }
-
-        return command;
+        public ChainedRow ToChainedRow() =>
+            new(Id, At, Type, Severity, Source, Actor, Cluster, Node, Target, Correlation, Digest);
     }
 }

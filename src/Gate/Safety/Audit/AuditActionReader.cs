@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Microsoft.Data.Sqlite;
+using Dapper;
 
 namespace Jarvis.Safety;
 
@@ -47,7 +47,7 @@ internal static class AuditActionReader
                     WHEN decision.seq IS NOT NULL OR approval.state = {(int)ApprovalState.Denied} THEN {(int)
             AuditActionResult.Denied}
                     WHEN approval.state IN ({(int)ApprovalState.Requested}, {(int)
-            ApprovalState.Approved}) AND approval.expires_at > $11
+            ApprovalState.Approved}) AND approval.expires_at > @now
                         THEN {(int)AuditActionResult.AwaitingApproval}
                     ELSE {(int)AuditActionResult.Expired}
                 END AS result,
@@ -67,20 +67,23 @@ internal static class AuditActionReader
                     AND (part = {(int)AuditPart.Intent} OR verdict = 'DENIED')
                 ORDER BY seq LIMIT 1) END
             LEFT JOIN payloads decision_payload ON decision_payload.seq = decision.seq
-            WHERE a.seq < $0
+            WHERE a.seq < @before
                 AND a.part IN ({(int)AuditPart.Whole}, {(int)AuditPart.Intent}, {(int)AuditPart.Decision})
                 AND a.verdict NOT IN ('APPROVED', 'DENIED', 'EDITED')
                 AND approval.run IS NULL AND decision.part IS NOT {(int)AuditPart.Intent}
-                AND ($10 OR a.tier <> {(int)Tier.Green} OR a.part <> {(int)AuditPart.Intent})
-                AND ($2 IS NULL OR instr(lower(a.actor), lower($2)) > 0) AND ($3 IS NULL OR a.tool = $3) AND ($4 IS NULL OR a.verdict = $4)
-                AND ($5 IS NULL OR a.at >= $5) AND ($6 IS NULL OR a.at < $6) AND ($7 IS NULL OR instr(lower(payload.text), lower($7)) > 0)
-                AND ($8 IS NULL OR a.channel = $8)
-                AND ($12 IS NULL OR EXISTS (
+                AND (@IncludeReads OR a.tier <> {(int)Tier.Green} OR a.part <> {(int)AuditPart.Intent})
+                AND (@Actor IS NULL OR instr(lower(a.actor), lower(@Actor)) > 0)
+                AND (@Tool IS NULL OR a.tool = @Tool) AND (@Verdict IS NULL OR a.verdict = @Verdict)
+                AND (@From IS NULL OR a.at >= @From) AND (@Until IS NULL OR a.at < @Until)
+                AND (@Text IS NULL OR instr(lower(payload.text), lower(@Text)) > 0)
+                AND (@Channel IS NULL OR a.channel = @Channel)
+                AND (@targetKind IS NULL OR EXISTS (
                         SELECT 1 FROM json_each(payload.text, '$.{AuditTargets.DetailsField}') target
-                        WHERE json_extract(target.value, '$.kind') = $12 AND json_extract(target.value, '$.id') = $13
-                            AND COALESCE(json_extract(target.value, '$.cluster'), '') = $14)))
-        WHERE $9 IS NULL OR result = $9 OR ($9 = {Failed} AND result IN ({PartlyDone}, {Undone}))
-        ORDER BY seq DESC LIMIT $1
+                        WHERE json_extract(target.value, '$.kind') = @targetKind
+                            AND json_extract(target.value, '$.id') = @targetId
+                            AND COALESCE(json_extract(target.value, '$.cluster'), '') = @targetCluster)))
+        WHERE @Result IS NULL OR result = @Result OR (@Result = {Failed} AND result IN ({PartlyDone}, {Undone}))
+        ORDER BY seq DESC LIMIT @limit
         """
     );
 
@@ -91,64 +94,62 @@ internal static class AuditActionReader
         int limit,
         AuditActionFilter filter,
         DateTimeOffset now
-    ) => AuditTable.Query(store, connection =>
-        {
-            using var statements = new StatementCache(connection);
-            return statements.Query(
-                Sql,
-                Map,
-                before,
-                limit,
-                filter.Row.Actor,
-                filter.Row.Tool,
-                filter.Row.Verdict,
-                filter.Row.From?.ToUnixTimeMilliseconds(),
-                filter.Row.Until?.ToUnixTimeMilliseconds(),
-                filter.Row.Text,
-                filter.Channel,
-                (int?)filter.Result,
-                filter.IncludeReads,
-                now.ToUnixTimeMilliseconds(),
-                filter.Target?.Kind.ToString(),
-                filter.Target?.Id,
-                filter.Target?.Cluster
-            );
-        });
-
-    private static bool IsWithdrawn(SqliteDataReader row) =>
-        row.IsDBNull(13) ? OldWithdrawalReasons.Contains(GetText(row, 11)) : row.GetBoolean(13);
-
-    private static AuditAction Map(SqliteDataReader row)
+    )
     {
-        var payload = JsonNode.Parse(GetText(row, 8) ?? "null");
-        var outcome = JsonNode.Parse(GetText(row, 9) ?? "null");
-        var result = (AuditActionResult)row.GetInt32(12);
+        var parameters = new
+        {
+            before,
+            limit,
+            filter.Row.Actor,
+            filter.Row.Tool,
+            filter.Row.Verdict,
+            filter.Row.From,
+            filter.Row.Until,
+            filter.Row.Text,
+            filter.Channel,
+            filter.Result,
+            filter.IncludeReads,
+            now,
+            targetKind = filter.Target?.Kind.ToString(),
+            targetId = filter.Target?.Id,
+            targetCluster = filter.Target?.Cluster,
+        };
+        var rows = AuditTable.Query(store, connection => connection.Query<AuditActionRow>(Sql, parameters));
+        return [.. rows.Select(ToAction)];
+    }
+
+    private static AuditAction ToAction(AuditActionRow row)
+    {
+        var payload = JsonNode.Parse(row.Payload ?? "null");
+        var outcome = JsonNode.Parse(row.Outcome ?? "null");
+        var result = row.Result;
         return new()
         {
-            Seq = row.GetInt64(0),
-            Id = row.GetString(1),
-            At = DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(2)),
-            Actor = row.GetString(3),
-            Channel = row.GetString(4),
-            Tool = row.GetString(5),
-            Tier = (Tier)row.GetInt32(6),
-            Verdict = row.GetString(7),
+            Seq = row.Seq,
+            Id = row.Id,
+            At = row.At,
+            Actor = row.Actor,
+            Channel = row.Channel,
+            Tool = row.Tool,
+            Tier = row.Tier,
+            Verdict = row.Verdict,
             Targets = AuditTargets.ReadLabels(payload),
             TargetDetails = AuditTargets.Read(payload),
             Result = result,
             HasChangedPlan = (string?)payload?["cause"] == nameof(CauseCode.TargetsChanged),
-            IsWithdrawn = result is AuditActionResult.Denied && IsWithdrawn(row),
+            IsWithdrawn =
+                result is AuditActionResult.Denied && (row.Withdrawn ?? OldWithdrawalReasons.Contains(row.Reason)),
             Detail = result switch
             {
                 AuditActionResult.Refused or AuditActionResult.AwaitingApproval => (string?)(
                     payload?["why"] ?? payload?["reason"]
                 ),
                 AuditActionResult.NothingToDo when outcome is null => (string?)payload?["why"],
-                AuditActionResult.Denied or AuditActionResult.Expired => GetText(row, 11),
+                AuditActionResult.Denied or AuditActionResult.Expired => row.Reason,
                 _ => (string?)(outcome?["text"] ?? payload?["reason"]),
             },
             // While a request is pending, the column holds the user who last edited it.
-            DecidedBy = result is AuditActionResult.AwaitingApproval ? null : GetText(row, 10),
+            DecidedBy = result is AuditActionResult.AwaitingApproval ? null : row.DecidedBy,
             Upid = (string?)outcome?["upid"],
             Verification = outcome
                 ?["verification"]?.Deserialize(SafetyJson.Default.Verification)
@@ -157,6 +158,20 @@ internal static class AuditActionReader
         };
     }
 
-    private static string? GetText(SqliteDataReader row, int column) =>
-        row.IsDBNull(column) ? null : row.GetString(column);
+    internal sealed record AuditActionRow(
+        long Seq,
+        string Id,
+        DateTimeOffset At,
+        string Actor,
+        string Channel,
+        string Tool,
+        Tier Tier,
+        string Verdict,
+        string? Payload,
+        string? Outcome,
+        string? DecidedBy,
+        string? Reason,
+        AuditActionResult Result,
+        bool? Withdrawn
+    );
 }

@@ -1,3 +1,4 @@
+using Dapper;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Safety;
@@ -13,47 +14,53 @@ internal static class AuditVerifier
     {
         // Read from a single snapshot, because rows may be appended meanwhile.
         using var snapshot = connection.BeginTransaction(deferred: true);
-        using var sql = new StatementCache(connection);
-        var head = sql.QueryFirst("SELECT seq, hash, signature FROM head", r =>
-            Tuple.Create(r.GetInt64(0), (byte[])r[1], (byte[])r[2])
+        var head = connection.QueryFirstOrDefault<SignedAuditHash>(
+            "SELECT seq, hash, signature FROM head",
+            transaction: snapshot
         );
-        var checkpoints = sql.Query("SELECT seq, hash, signature FROM checkpoints ORDER BY seq", r =>
-                (Seq: r.GetInt64(0), Hash: (byte[])r[1], Signature: (byte[])r[2])
-            )
-            .ToDictionary(c => c.Seq);
-        using var command = connection.CreateCommand();
-        command.CommandText =
-            "SELECT audit.*, payloads.salt, payloads.text FROM audit LEFT JOIN payloads USING (seq) ORDER BY audit.seq";
-        using var row = command.ExecuteReader();
+        var checkpoints = connection
+            .Query<SignedAuditHash>("SELECT seq, hash, signature FROM checkpoints", transaction: snapshot)
+            .ToDictionary(checkpoint => checkpoint.Seq);
+        const string sql =
+            $"SELECT {AuditTable.Columns}, payload, hash, salt FROM audit LEFT JOIN payloads USING (seq) ORDER BY seq";
+        var chain = connection.Query<ChainedAuditRow>(sql, transaction: snapshot, buffered: false);
         var rows = 0L;
         var removed = 0L;
         var hash = AuditChain.InitialHash.ToArray();
-        while (row.Read())
+        try
         {
-            cancellationToken.ThrowIfCancellationRequested();
-            var seq = rows + 1;
-            if (ValidateRow(row, seq, hash) is { } reason)
+            foreach (var row in chain)
             {
-                return Failure(rows, seq, reason);
-            }
+                cancellationToken.ThrowIfCancellationRequested();
+                var seq = rows + 1;
+                if (ValidateRow(row, seq, hash) is { } reason)
+                {
+                    return Failure(rows, seq, reason);
+                }
 
-            if (row.IsDBNull(14))
-            {
-                removed++;
-            }
+                if (row.Salt is null)
+                {
+                    removed++;
+                }
 
-            hash = (byte[])row[13];
-            rows++;
-            if (
-                checkpoints.Remove(seq, out var checkpoint)
-                && (
-                    !key.Verify('c', seq, checkpoint.Hash, checkpoint.Signature)
-                    || !checkpoint.Hash.AsSpan().SequenceEqual(hash)
+                hash = row.Hash;
+                rows++;
+                if (
+                    checkpoints.Remove(seq, out var checkpoint)
+                    && (
+                        !key.Verify('c', seq, checkpoint.Hash, checkpoint.Signature)
+                        || !checkpoint.Hash.AsSpan().SequenceEqual(hash)
+                    )
                 )
-            )
-            {
-                return Failure(rows, seq, "does not match the signed checkpoint");
+                {
+                    return Failure(rows, seq, "does not match the signed checkpoint");
+                }
             }
+        }
+        catch (Exception e)
+            when (e is InvalidCastException or FormatException or ArgumentException or OverflowException)
+        {
+            return Failure(rows, rows + 1, "invalid row format");
         }
 
         if (checkpoints.Count > 0)
@@ -70,53 +77,71 @@ internal static class AuditVerifier
             return rows == 0 ? new(true, 0, null, null, 0) : Failure(rows, rows, "the head of the chain is missing");
         }
 
-        if (!key.Verify('h', head.Item1, head.Item2, head.Item3))
+        if (!key.Verify('h', head.Seq, head.Hash, head.Signature))
         {
             return Failure(rows, Math.Max(rows, 1), "the head of the chain was not signed by this server");
         }
 
-        if (head.Item1 > rows)
+        if (head.Seq > rows)
         {
-            return Failure(rows, rows + 1, $"missing, although {head.Item1} rows were written");
+            return Failure(rows, rows + 1, $"missing, although {head.Seq} rows were written");
         }
 
-        return head.Item1 == rows && head.Item2.AsSpan().SequenceEqual(hash)
+        return head.Seq == rows && head.Hash.AsSpan().SequenceEqual(hash)
             ? new(true, rows, null, null, removed)
-            : Failure(rows, head.Item1 + 1, "follows the signed end of the chain");
+            : Failure(rows, head.Seq + 1, "follows the signed end of the chain");
     }
 
-    private static string? ValidateRow(SqliteDataReader row, long seq, byte[] previousHash)
+    private static string? ValidateRow(ChainedAuditRow row, long seq, byte[] previousHash)
     {
-        try
+        if (row.Seq != seq)
         {
-            if (row.GetInt64(0) != seq)
-            {
-                return "missing";
-            }
-
-            var payload = (byte[])row[12];
-            if (
-                !row.IsDBNull(14)
-                && !AuditChain.PayloadDigest((byte[])row[14], row.GetString(15)).AsSpan().SequenceEqual(payload)
-            )
-            {
-                return "the payload was modified";
-            }
-
-            return AuditChain
-                .ComputeHash(previousHash, seq, row.GetInt64(3), AuditTable.MapEntry(row), payload)
-                .AsSpan()
-                .SequenceEqual((byte[])row[13])
-                ? null
-                : "this row or the previous row was modified";
+            return "missing";
         }
-        catch (Exception e)
-            when (e is InvalidCastException or FormatException or ArgumentException or OverflowException)
+
+        if (row.Salt is not null && !AuditChain.PayloadDigest(row.Salt, row.Text!).AsSpan().SequenceEqual(row.Payload))
         {
-            return "invalid row format";
+            return "the payload was modified";
         }
+
+        var entry = new AuditEntry
+        {
+            Id = row.Id,
+            Part = row.Part,
+            Kind = row.Kind,
+            Actor = row.Actor,
+            Channel = row.Channel,
+            Tool = row.Tool,
+            Tier = row.Tier,
+            Verdict = row.Verdict,
+            Approval = row.Approval,
+            Digest = row.Digest,
+            Payload = "",
+        };
+        var hash = AuditChain.ComputeHash(previousHash, seq, row.At, entry, row.Payload);
+        return hash.AsSpan().SequenceEqual(row.Hash) ? null : "this row or the previous row was modified";
     }
 
     private static AuditVerification Failure(long rows, long seq, string reason) =>
         new(false, rows, seq, $"Row {seq}: {reason}.", 0);
+
+    /// <summary>An audit row with its payload. The salt and the text are null once the payload has expired.</summary>
+    internal sealed record ChainedAuditRow(
+        long Seq,
+        string Id,
+        AuditPart Part,
+        long At,
+        string Kind,
+        string Actor,
+        string Channel,
+        string Tool,
+        Tier Tier,
+        string Verdict,
+        string Approval,
+        string Digest,
+        byte[] Payload,
+        byte[] Hash,
+        byte[]? Salt,
+        string? Text
+    );
 }

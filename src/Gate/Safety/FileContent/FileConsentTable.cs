@@ -1,42 +1,60 @@
+using Dapper;
+using Microsoft.Data.Sqlite;
+
 namespace Jarvis.Safety;
 
 /// <summary>Stores which recipients may read file content. A row without a conversation or an end applies always.</summary>
-internal sealed class FileConsentTable(StatementCache sql)
+internal sealed class FileConsentTable(SqliteConnection connection)
 {
     private const long Never = long.MaxValue;
 
     /// <summary>Saves a consent. One that applies always is never replaced by a shorter one.</summary>
     public void Save(string recipient, string conversation, DateTimeOffset? until) =>
-        sql.Execute(
-            "INSERT INTO file_consents VALUES ($0, $1, $2) ON CONFLICT DO UPDATE SET until = max(until, $2)",
-            recipient,
-            conversation,
-            until is { } end ? ApprovalTable.ToUnixMilliseconds(end) : Never
+        connection.Execute(
+            """
+            INSERT INTO file_consents VALUES (@recipient, @conversation, @until)
+            ON CONFLICT DO UPDATE SET until = max(until, @until)
+            """,
+            new
+            {
+                recipient,
+                conversation,
+                until = until?.ToUnixTimeMilliseconds() ?? Never,
+            }
         );
 
     public bool Covers(string recipient, string conversation, DateTimeOffset now) =>
-        sql.QueryInt64(
-            "SELECT COUNT(*) FROM file_consents WHERE recipient = $0 AND conversation IN ('', $1) AND until > $2",
-            recipient,
-            conversation,
-            ApprovalTable.ToUnixMilliseconds(now)
-        ) > 0;
+        connection.ExecuteScalar<bool>(
+            """
+            SELECT COUNT(*) > 0 FROM file_consents
+            WHERE recipient = @recipient AND conversation IN ('', @conversation) AND until > @now
+            """,
+            new
+            {
+                recipient,
+                conversation,
+                now,
+            }
+        );
 
     public bool IsAlways(string recipient) =>
-        sql.QueryInt64(
-            "SELECT COUNT(*) FROM file_consents WHERE recipient = $0 AND conversation = '' AND until = $1",
-            recipient,
-            Never
-        ) > 0;
+        connection.ExecuteScalar<bool>(
+            "SELECT COUNT(*) > 0 FROM file_consents WHERE recipient = @recipient AND conversation = '' AND until = @Never",
+            new { recipient, Never }
+        );
 
-    public List<(string Recipient, string Conversation)> List() =>
-        sql.Query("SELECT recipient, conversation FROM file_consents", row => (row.GetString(0), row.GetString(1)));
+    public IEnumerable<FileConsentRow> List() =>
+        connection.Query<FileConsentRow>("SELECT recipient, conversation FROM file_consents");
 
     /// <summary>Deletes the recipient's consent for one conversation, or with null all its consents.</summary>
     public void Delete(string recipient, string? conversation) =>
-        sql.Execute(
-            "DELETE FROM file_consents WHERE recipient = $0 AND ($1 IS NULL OR conversation = $1)",
-            recipient,
-            conversation
+        connection.Execute(
+            """
+            DELETE FROM file_consents
+            WHERE recipient = @recipient AND (@conversation IS NULL OR conversation = @conversation)
+            """,
+            new { recipient, conversation }
         );
+
+    internal sealed record FileConsentRow(string Recipient, string Conversation);
 }

@@ -1,18 +1,21 @@
 using System.Text.Json;
+using Dapper;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Safety;
 
-internal sealed class JobTable(StatementCache sql)
+internal sealed class JobTable(SqliteConnection connection)
 {
     public void Save(StoredJob job) =>
-        sql.Execute(
-            "INSERT OR REPLACE INTO jobs(id, document) VALUES ($0, $1)",
-            job.Id,
-            JsonSerializer.Serialize(job, SafetyJson.Default.StoredJob)
+        connection.Execute(
+            "INSERT OR REPLACE INTO jobs(id, document) VALUES (@Id, @document)",
+            new { job.Id, document = Serialize(job) }
         );
 
-    public StoredJob? Find(string id) => sql.QueryFirst("SELECT document FROM jobs WHERE id = $0", MapRow, id);
+    public StoredJob? Find(string id) =>
+        connection.ExecuteScalar<string>("SELECT document FROM jobs WHERE id = @id", new { id }) is { } document
+            ? Deserialize(document)
+            : null;
 
     public StoredJob Update(string id, Func<StoredJob, StoredJob> change)
     {
@@ -21,19 +24,20 @@ internal sealed class JobTable(StatementCache sql)
         return job;
     }
 
-    public List<StoredJob> ListUnfinished() =>
-        sql.Query(
-            "SELECT document FROM runs JOIN jobs ON jobs.id = runs.audit WHERE state = $0 ORDER BY at",
-            MapRow,
-            (int)RunState.Running
+    public List<StoredJob> ListUnfinished()
+    {
+        var documents = connection.Query<string>(
+            "SELECT document FROM runs JOIN jobs ON jobs.id = runs.audit WHERE state = @Running ORDER BY at",
+            new { RunState.Running }
         );
+        return [.. documents.Select(Deserialize)];
+    }
 
     /// <summary>Returns the IDs and actors of the newest jobs, newest first.</summary>
-    public List<(string Id, string Actor)> ListNewest(int limit) =>
-        sql.Query(
-            "SELECT id, actor FROM jobs JOIN runs ON jobs.id = runs.audit ORDER BY at DESC, runs.rowid DESC LIMIT $0",
-            row => (row.GetString(0), row.GetString(1)),
-            limit
+    public IEnumerable<JobActor> ListNewest(int limit) =>
+        connection.Query<JobActor>(
+            "SELECT id, actor FROM jobs JOIN runs ON jobs.id = runs.audit ORDER BY at DESC, runs.rowid DESC LIMIT @limit",
+            new { limit }
         );
 
     /// <summary>Prevents the further steps of the unfinished jobs that match.</summary>
@@ -45,8 +49,12 @@ internal sealed class JobTable(StatementCache sql)
         }
     }
 
-    public void DeleteWithoutRun() => sql.Execute("DELETE FROM jobs WHERE id NOT IN (SELECT audit FROM runs)");
+    public void DeleteWithoutRun() => connection.Execute("DELETE FROM jobs WHERE id NOT IN (SELECT audit FROM runs)");
 
-    private static StoredJob MapRow(SqliteDataReader row) =>
-        JsonSerializer.Deserialize(row.GetString(0), SafetyJson.Default.StoredJob)!;
+    private static string Serialize(StoredJob job) => JsonSerializer.Serialize(job, SafetyJson.Default.StoredJob);
+
+    private static StoredJob Deserialize(string document) =>
+        JsonSerializer.Deserialize(document, SafetyJson.Default.StoredJob)!;
+
+    internal sealed record JobActor(string Id, string Actor);
 }

@@ -1,7 +1,10 @@
+using Dapper;
+using Microsoft.Data.Sqlite;
+
 namespace Jarvis.Safety;
 
 /// <summary>Stores short-lived limits: write budgets, denials and idempotency keys.</summary>
-internal sealed class LimitTables(StatementCache sql)
+internal sealed class LimitTables(SqliteConnection connection)
 {
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
@@ -14,16 +17,20 @@ internal sealed class LimitTables(StatementCache sql)
         DateTimeOffset now,
         (ApprovalState First, ApprovalState Second) refunded
     ) =>
-        (int)
-            sql.QueryInt64(
-                "SELECT COALESCE(SUM(units), 0) FROM budget WHERE owner = $0 AND cluster = $1 AND at > $2 "
-                    + "AND NOT EXISTS (SELECT 1 FROM approvals WHERE id = budget.approval AND state IN ($3, $4))",
+        connection.ExecuteScalar<int>(
+            """
+            SELECT COALESCE(SUM(units), 0) FROM budget WHERE owner = @owner AND cluster = @cluster AND at > @cutoff
+                AND NOT EXISTS (SELECT 1 FROM approvals WHERE id = budget.approval AND state IN (@First, @Second))
+            """,
+            new
+            {
                 owner,
                 cluster,
-                Cutoff(now, Hour),
-                (int)refunded.First,
-                (int)refunded.Second
-            );
+                cutoff = now - Hour,
+                refunded.First,
+                refunded.Second,
+            }
+        );
 
     /// <param name="owner">The owner of the budget.</param>
     /// <param name="cluster">The cluster. Budgets are per cluster.</param>
@@ -32,66 +39,72 @@ internal sealed class LimitTables(StatementCache sql)
     /// <param name="approval">The approval request whose state can refund the units, or null for no refund.</param>
     public void ConsumeBudget(string owner, string cluster, int units, DateTimeOffset now, string? approval)
     {
-        sql.Execute("DELETE FROM budget WHERE at <= $0", Cutoff(now, Hour));
-        sql.Execute(
-            "INSERT INTO budget VALUES ($0, $1, $2, $3, $4)",
-            owner,
-            cluster,
-            ApprovalTable.ToUnixMilliseconds(now),
-            units,
-            approval
+        connection.Execute("DELETE FROM budget WHERE at <= @cutoff", new { cutoff = now - Hour });
+        connection.Execute(
+            "INSERT INTO budget VALUES (@owner, @cluster, @now, @units, @approval)",
+            new
+            {
+                owner,
+                cluster,
+                now,
+                units,
+                approval,
+            }
         );
     }
 
     public void AddDenial(string digest, DateTimeOffset until, string approval) =>
-        sql.Execute(
-            "INSERT OR REPLACE INTO denials VALUES ($0, $1, $2)",
-            digest,
-            ApprovalTable.ToUnixMilliseconds(until),
-            approval
+        connection.Execute(
+            "INSERT OR REPLACE INTO denials VALUES (@digest, @until, @approval)",
+            new
+            {
+                digest,
+                until,
+                approval,
+            }
         );
 
-    public bool RemoveDenial(string approval) => sql.Execute("DELETE FROM denials WHERE approval = $0", approval) > 0;
+    public bool RemoveDenial(string approval) =>
+        connection.Execute("DELETE FROM denials WHERE approval = @approval", new { approval }) > 0;
 
     public Denial? FindDenial(string digest) =>
-        sql.QueryFirst(
-            "SELECT until, approval FROM denials WHERE digest = $0",
-            r => new Denial(DateTimeOffset.FromUnixTimeMilliseconds(r.GetInt64(0)), r.GetString(1)),
-            digest
+        connection.QueryFirstOrDefault<Denial>(
+            "SELECT until, approval FROM denials WHERE digest = @digest",
+            new { digest }
         );
 
     public IdempotencyRecord? FindIdempotencyKey(string actor, string key) =>
-        sql.QueryFirst(
-            "SELECT digest, audit, approval FROM keys WHERE actor = $0 AND key = $1",
-            r => new IdempotencyRecord(r.GetString(0), r.GetString(1), r.IsDBNull(2) ? null : r.GetString(2)),
-            actor,
-            key
+        connection.QueryFirstOrDefault<IdempotencyRecord>(
+            "SELECT digest, audit AS audit_id, approval FROM keys WHERE actor = @actor AND key = @key",
+            new { actor, key }
         );
 
     public void SaveIdempotencyKey(string actor, string key, IdempotencyRecord entry, DateTimeOffset now)
     {
-        sql.Execute("DELETE FROM keys WHERE at <= $0", Cutoff(now, IdempotencyKeyLifetime));
-        sql.Execute(
-            "INSERT INTO keys VALUES ($0, $1, $2, $3, $4, $5)",
-            actor,
-            key,
-            entry.Digest,
-            entry.AuditId,
-            entry.Approval,
-            ApprovalTable.ToUnixMilliseconds(now)
+        connection.Execute("DELETE FROM keys WHERE at <= @cutoff", new { cutoff = now - IdempotencyKeyLifetime });
+        connection.Execute(
+            "INSERT INTO keys VALUES (@actor, @key, @Digest, @AuditId, @Approval, @now)",
+            new
+            {
+                actor,
+                key,
+                entry.Digest,
+                entry.AuditId,
+                entry.Approval,
+                now,
+            }
         );
     }
 
-    public void DeleteDenials(string prefix) => sql.Execute("DELETE FROM denials WHERE instr(digest, $0) = 1", prefix);
+    public void DeleteDenials(string prefix) =>
+        connection.Execute("DELETE FROM denials WHERE instr(digest, @prefix) = 1", new { prefix });
 
     /// <summary>Deletes the actor's used budget and idempotency keys.</summary>
     public void DeleteActor(string actor)
     {
-        sql.Execute("DELETE FROM budget WHERE owner = $0", actor);
-        sql.Execute("DELETE FROM keys WHERE actor = $0", actor);
+        connection.Execute("DELETE FROM budget WHERE owner = @actor", new { actor });
+        connection.Execute("DELETE FROM keys WHERE actor = @actor", new { actor });
     }
-
-    private static long Cutoff(DateTimeOffset now, TimeSpan span) => ApprovalTable.ToUnixMilliseconds(now - span);
 }
 
 /// <summary>The end of the pause after a denial, and the ID of the denied request.</summary>

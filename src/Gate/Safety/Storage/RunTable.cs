@@ -1,64 +1,76 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Dapper;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Safety;
 
-internal sealed class RunTable(StatementCache sql)
+internal sealed class RunTable(SqliteConnection connection)
 {
-    private const string Columns =
-        "audit, state, tool, arguments, targets, kind, actor, channel, tier, verdict, why, approval, digest, "
-        + "at, upid, text, snapshot, json, trusted, verification, job";
-
     /// <summary>The audit log records how a run ended.</summary>
-    private static readonly string ColumnsWithEnding = FormattableString.Invariant(
+    private static readonly string Select = FormattableString.Invariant(
         $"""
-        {Columns},
-        (SELECT p.text FROM audit a JOIN supplemented_payloads p ON p.seq = a.seq
-            WHERE a.id = runs.audit AND a.part = {(int)AuditPart.Outcome} AND json_valid(p.text)
-            ORDER BY a.seq DESC LIMIT 1),
-        EXISTS (SELECT 1 FROM audit a WHERE a.id = runs.audit AND a.part = {(int)AuditPart.Reconciled}),
-        (SELECT p.text FROM audit a JOIN payloads p ON p.seq = a.seq
-            WHERE a.id = runs.audit AND a.part IN ({(int)AuditPart.Outcome}, {(int)AuditPart.Reconciled})
-                AND json_valid(p.text)
-            ORDER BY a.seq DESC LIMIT 1),
-        CASE WHEN state = {(int)RunState.Failed} THEN undo END,
-        (SELECT coalesce(later.job, later.audit) FROM runs later
-            WHERE later.audit = runs.undone_by AND later.state = {(int)RunState.Completed})
+        SELECT audit, state, tool, arguments, targets, kind, actor, channel, tier, verdict, why, approval, digest,
+            at, upid, text, snapshot, json, trusted, verification, job,
+            (SELECT p.text FROM audit a JOIN supplemented_payloads p ON p.seq = a.seq
+                WHERE a.id = runs.audit AND a.part = {(int)AuditPart.Outcome} AND json_valid(p.text)
+                ORDER BY a.seq DESC LIMIT 1) AS outcome_payload,
+            EXISTS (SELECT 1 FROM audit a WHERE a.id = runs.audit AND a.part = {(int)AuditPart.Reconciled})
+                AS is_reconciled,
+            (SELECT p.text FROM audit a JOIN payloads p ON p.seq = a.seq
+                WHERE a.id = runs.audit AND a.part IN ({(int)AuditPart.Outcome}, {(int)AuditPart.Reconciled})
+                    AND json_valid(p.text)
+                ORDER BY a.seq DESC LIMIT 1) AS last_payload,
+            CASE WHEN state = {(int)RunState.Failed} THEN undo END AS partial_undo,
+            (SELECT coalesce(later.job, later.audit) FROM runs later
+                WHERE later.audit = runs.undone_by AND later.state = {(int)RunState.Completed}) AS completed_undo
+        FROM runs
         """
     );
+    private static readonly string SelectById = $"{Select} WHERE audit = @auditId";
+    private static readonly string SelectByState = $"{Select} WHERE state = @state ORDER BY at";
 
     public void Insert(StoredRun run)
     {
-        sql.Execute(
-            $"INSERT INTO runs({Columns}) VALUES ($0, $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, NULL, NULL, NULL, 0, 0, NULL, $14)",
-            run.AuditId,
-            (int)run.State,
-            run.Tool,
-            run.Arguments,
-            run.Targets,
-            run.Kind,
-            run.Actor,
-            run.Channel,
-            (int)run.Tier,
-            (int)run.Verdict.Code,
-            run.Verdict.Why,
-            run.Approval,
-            run.Digest,
-            ApprovalTable.ToUnixMilliseconds(run.At),
-            run.Job
+        connection.Execute(
+            """
+            INSERT INTO runs(
+                audit, state, tool, arguments, targets, kind, actor, channel, tier, verdict, why, approval, digest,
+                at, job)
+            VALUES (
+                @AuditId, @State, @Tool, @Arguments, @Targets, @Kind, @Actor, @Channel, @Tier, @Code, @Why, @Approval,
+                @Digest, @At, @Job)
+            """,
+            new
+            {
+                run.AuditId,
+                run.State,
+                run.Tool,
+                run.Arguments,
+                run.Targets,
+                run.Kind,
+                run.Actor,
+                run.Channel,
+                run.Tier,
+                run.Verdict.Code,
+                run.Verdict.Why,
+                run.Approval,
+                run.Digest,
+                run.At,
+                run.Job,
+            }
         );
         if (run.Reverses is { } reversed)
         {
-            new UndoTable(sql).MarkUsed(reversed, run.AuditId);
+            new UndoTable(connection).MarkUsed(reversed, run.AuditId);
         }
     }
 
     public void SetUpid(string auditId, string upid) =>
-        sql.Execute("UPDATE runs SET upid = $1 WHERE audit = $0", auditId, upid);
+        connection.Execute("UPDATE runs SET upid = @upid WHERE audit = @auditId", new { auditId, upid });
 
     public void SetCheckpoint(string auditId, string? checkpoint) =>
-        sql.Execute("UPDATE runs SET text = $1 WHERE audit = $0", auditId, checkpoint);
+        connection.Execute("UPDATE runs SET text = @checkpoint WHERE audit = @auditId", new { auditId, checkpoint });
 
     public void End(
         string auditId,
@@ -71,86 +83,104 @@ internal sealed class RunTable(StatementCache sql)
         bool isTrusted = false,
         Verification? verification = null
     ) =>
-        sql.Execute(
-            "UPDATE runs SET state = $1, text = $2, ended_at = $3, snapshot = $4, json = $5, verdict = "
-                + "$6, why = $7, trusted = $8, verification = $9 WHERE audit = $0",
-            auditId,
-            (int)state,
-            text,
-            ApprovalTable.ToUnixMilliseconds(at),
-            snapshot,
-            isJson ? 1 : 0,
-            (int)verdict.Code,
-            verdict.Why,
-            isTrusted ? 1 : 0,
-            verification is null ? null : JsonSerializer.Serialize(verification, SafetyJson.Default.Verification)
+        connection.Execute(
+            """
+            UPDATE runs SET state = @state, text = @text, ended_at = @at, snapshot = @snapshot, json = @isJson,
+                verdict = @Code, why = @Why, trusted = @isTrusted, verification = @verification
+            WHERE audit = @auditId
+            """,
+            new
+            {
+                auditId,
+                state,
+                text,
+                at,
+                snapshot,
+                isJson,
+                verdict.Code,
+                verdict.Why,
+                isTrusted,
+                verification = Serialize(verification),
+            }
         );
 
     public StoredRun? Find(string auditId) =>
-        sql.QueryFirst($"SELECT {ColumnsWithEnding} FROM runs WHERE audit = $0", MapRow, auditId);
+        connection.QueryFirstOrDefault<RunRow>(SelectById, new { auditId }) is { } row ? ToRun(row) : null;
 
     public List<StoredRun> ListByState(RunState state) =>
-        sql.Query($"SELECT {ColumnsWithEnding} FROM runs WHERE state = $0 ORDER BY at", MapRow, (int)state);
+        [.. connection.Query<RunRow>(SelectByState, new { state }).Select(ToRun)];
 
     /// <summary>
     /// Whether a run by this kind of caller that started after the given time is still active in the cluster.
     /// </summary>
     public bool AnyRunning(string kind, string cluster, DateTimeOffset since, IEnumerable<string> ignoredTools) =>
-        sql.QueryInt64(
-            "SELECT COUNT(*) FROM runs WHERE state = $0 AND kind = $1 AND at > $2 AND EXISTS (SELECT 1 "
-                + "FROM json_each(targets) WHERE value ->> '$.cluster' = $3) AND instr($4, ' ' || tool || ' ') = 0",
-            (int)RunState.Running,
-            kind,
-            ApprovalTable.ToUnixMilliseconds(since),
-            cluster,
-            $" {string.Join(' ', ignoredTools)} "
-        ) > 0;
-
-    public void RenameActor(string actor, string newName) =>
-        sql.Execute("UPDATE runs SET actor = $1 WHERE actor = $0", actor, newName);
-
-    public void DeleteBefore(DateTimeOffset cutoff) =>
-        sql.Execute(
-            "DELETE FROM runs WHERE state IN ($0, $1) AND at < $2",
-            (int)RunState.Completed,
-            (int)RunState.Failed,
-            ApprovalTable.ToUnixMilliseconds(cutoff)
+        connection.ExecuteScalar<bool>(
+            """
+            SELECT COUNT(*) > 0 FROM runs WHERE state = @Running AND kind = @kind AND at > @since
+                AND EXISTS (SELECT 1 FROM json_each(targets) WHERE value ->> '$.cluster' = @cluster)
+                AND instr(@ignored, ' ' || tool || ' ') = 0
+            """,
+            new
+            {
+                RunState.Running,
+                kind,
+                since,
+                cluster,
+                ignored = $" {string.Join(' ', ignoredTools)} ",
+            }
         );
 
-    private static StoredRun MapRow(SqliteDataReader row) =>
+    public void RenameActor(string actor, string newName) =>
+        connection.Execute("UPDATE runs SET actor = @newName WHERE actor = @actor", new { actor, newName });
+
+    public void DeleteBefore(DateTimeOffset cutoff) =>
+        connection.Execute(
+            "DELETE FROM runs WHERE state IN (@Completed, @Failed) AND at < @cutoff",
+            new
+            {
+                RunState.Completed,
+                RunState.Failed,
+                cutoff,
+            }
+        );
+
+    private static string? Serialize(Verification? verification) =>
+        verification is null ? null : JsonSerializer.Serialize(verification, SafetyJson.Default.Verification);
+
+    private static StoredRun ToRun(RunRow row) =>
         new()
         {
-            AuditId = row.GetString(0),
-            State = (RunState)row.GetInt32(1),
-            Tool = row.GetString(2),
-            Arguments = row.GetString(3),
-            Targets = row.GetString(4),
-            Kind = row.GetString(5),
-            Actor = row.GetString(6),
-            Channel = row.GetString(7),
-            Tier = (Tier)row.GetInt32(8),
-            Verdict = new Verdict((VerdictCode)row.GetInt32(9), row.GetString(10)),
-            Approval = row.IsDBNull(11) ? null : row.GetString(11),
-            Digest = row.GetString(12),
-            At = DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(13)),
-            Upid = row.IsDBNull(14) ? null : row.GetString(14),
-            Text = row.IsDBNull(15) ? null : row.GetString(15),
-            Snapshot = row.IsDBNull(16) ? null : row.GetString(16),
-            IsJson = row.GetInt32(17) != 0,
-            IsTrusted = row.GetInt32(18) != 0,
-            Verification = row.IsDBNull(19)
+            AuditId = row.Audit,
+            State = row.State,
+            Tool = row.Tool,
+            Arguments = row.Arguments,
+            Targets = row.Targets,
+            Kind = row.Kind,
+            Actor = row.Actor,
+            Channel = row.Channel,
+            Tier = row.Tier,
+            Verdict = new Verdict(row.Verdict, row.Why),
+            Approval = row.Approval,
+            Digest = row.Digest,
+            At = row.At,
+            Upid = row.Upid,
+            Text = row.Text,
+            Snapshot = row.Snapshot,
+            IsJson = row.Json,
+            IsTrusted = row.Trusted,
+            Verification = row.Verification is null
                 ? null
                 : JsonSerializer
-                    .Deserialize(row.GetString(19), SafetyJson.Default.Verification)
-                    ?.AsStored((RunState)row.GetInt32(1) is RunState.Completed),
-            Ending = ReadEnding(row.IsDBNull(21) ? null : row.GetString(21), row.IsDBNull(15) ? "" : row.GetString(15)),
-            IsReconciled = row.GetInt32(22) != 0,
-            Summary = row.IsDBNull(23) ? null : RunSummary.Read(JsonNode.Parse(row.GetString(23)) as JsonObject),
-            PartialUndo = row.IsDBNull(24)
+                    .Deserialize(row.Verification, SafetyJson.Default.Verification)
+                    ?.AsStored(row.State is RunState.Completed),
+            Ending = ReadEnding(row.OutcomePayload, row.Text ?? ""),
+            IsReconciled = row.IsReconciled,
+            Summary = row.LastPayload is null ? null : RunSummary.Read(JsonNode.Parse(row.LastPayload) as JsonObject),
+            PartialUndo = row.PartialUndo is null
                 ? null
-                : JsonSerializer.Deserialize(row.GetString(24), SafetyJson.Default.StoredUndo)?.Call,
-            UndoneBy = row.IsDBNull(25) ? null : row.GetString(25),
-            Job = row.IsDBNull(20) ? null : row.GetString(20),
+                : JsonSerializer.Deserialize(row.PartialUndo, SafetyJson.Default.StoredUndo)?.Call,
+            UndoneBy = row.CompletedUndo,
+            Job = row.Job,
         };
 
     // A run whose outcome is unknown can outlive its payload.
@@ -165,4 +195,33 @@ internal sealed class RunTable(StatementCache sql)
         var ending = RunEnding.Read(fields);
         return ending with { Step = ending.Step?.IfEqualTo(text) };
     }
+
+    internal sealed record RunRow(
+        string Audit,
+        RunState State,
+        string Tool,
+        string Arguments,
+        string Targets,
+        string Kind,
+        string Actor,
+        string Channel,
+        Tier Tier,
+        VerdictCode Verdict,
+        string Why,
+        string? Approval,
+        string Digest,
+        DateTimeOffset At,
+        string? Upid,
+        string? Text,
+        string? Snapshot,
+        bool Json,
+        bool Trusted,
+        string? Verification,
+        string? Job,
+        string? OutcomePayload,
+        bool IsReconciled,
+        string? LastPayload,
+        string? PartialUndo,
+        string? CompletedUndo
+    );
 }

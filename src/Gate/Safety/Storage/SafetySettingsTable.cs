@@ -1,9 +1,11 @@
 using System.Security.Cryptography;
+using Dapper;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Safety;
 
 /// <summary>Stores the kill switch, the approval passphrase and the policy.</summary>
-internal sealed class SafetySettingsTable(StatementCache sql)
+internal sealed class SafetySettingsTable(SqliteConnection connection)
 {
     [Limit("Wrong attempts that lock the approval passphrase")]
     private const int MaxFailedAttempts = 5;
@@ -17,87 +19,55 @@ internal sealed class SafetySettingsTable(StatementCache sql)
     {
         try
         {
-            return sql.QueryFirst(
-                "SELECT NOT (typeof(active) = 'integer' AND active = 0), by, at FROM kill",
-                r => new KillState(
-                    r.GetInt64(0) != 0,
-                    r.GetString(1),
-                    DateTimeOffset.FromUnixTimeMilliseconds(r.GetInt64(2))
-                )
-            ) ?? KillState.Unreadable;
+            const string sql = "SELECT NOT (typeof(active) = 'integer' AND active = 0) AS active, by, at FROM kill";
+            return connection.QueryFirstOrDefault<KillState>(sql) ?? KillState.Unreadable;
         }
         catch (Exception e)
-            when (e
-                    is Microsoft.Data.Sqlite.SqliteException
-                        or InvalidCastException
-                        or InvalidOperationException
-                        or ArgumentException
-            )
+            when (e is SqliteException or InvalidCastException or InvalidOperationException or ArgumentException)
         {
             return KillState.Unreadable;
         }
     }
 
     public void SetKillState(bool active, string by, DateTimeOffset at) =>
-        sql.Execute(
-            "INSERT OR REPLACE INTO kill VALUES (1, $0, $1, $2)",
-            active,
-            by,
-            ApprovalTable.ToUnixMilliseconds(at)
-        );
+        connection.Execute("INSERT OR REPLACE INTO kill VALUES (1, @Active, @By, @At)", new KillState(active, by, at));
 
-    public bool IsKeywordSet => sql.QueryInt64("SELECT COUNT(*) FROM keyword") > 0;
+    public bool IsKeywordSet => FindKeyword() is not null;
 
     /// <summary>Returns the end of the keyword lockout, or null if the keyword is not locked.</summary>
     public DateTimeOffset? KeywordLockedUntil(DateTimeOffset now) =>
-        sql.QueryInt64("SELECT locked_until FROM keyword") is var until && until > ApprovalTable.ToUnixMilliseconds(now)
-            ? DateTimeOffset.FromUnixTimeMilliseconds(until)
-            : null;
+        FindKeyword()?.LockedUntil is { } until && until > now ? until : null;
 
     public void SetKeyword(string keyword, int iterations)
     {
         var salt = RandomNumberGenerator.GetBytes(16);
-        sql.Execute(
-            "INSERT OR REPLACE INTO keyword VALUES (1, $0, $1, $2, 0, 0)",
-            salt,
-            iterations,
-            Hash(keyword, salt, iterations)
+        connection.Execute(
+            "INSERT OR REPLACE INTO keyword VALUES (1, @salt, @iterations, @hash, 0, 0)",
+            new
+            {
+                salt = (object)salt,
+                iterations,
+                hash = (object)Hash(keyword, salt, iterations),
+            }
         );
     }
 
-    public void ClearKeyword() => sql.Execute("DELETE FROM keyword");
+    public void ClearKeyword() => connection.Execute("DELETE FROM keyword");
 
-    public StoredPolicy? GetPolicy() =>
-        sql.QueryFirst("SELECT text, by, at FROM policy", r => new StoredPolicy(
-            r.GetString(0),
-            r.GetString(1),
-            DateTimeOffset.FromUnixTimeMilliseconds(r.GetInt64(2))
-        ));
+    public StoredPolicy? GetPolicy() => connection.QueryFirstOrDefault<StoredPolicy>("SELECT text, by, at FROM policy");
 
     public void SetPolicy(StoredPolicy policy) =>
-        sql.Execute(
-            "INSERT OR REPLACE INTO policy VALUES (1, $0, $1, $2)",
-            policy.Text,
-            policy.By,
-            ApprovalTable.ToUnixMilliseconds(policy.At)
-        );
+        connection.Execute("INSERT OR REPLACE INTO policy VALUES (1, @Text, @By, @At)", policy);
 
     public KeywordCheckResult CheckKeyword(string? keyword, DateTimeOffset now)
     {
-        var row = sql.QueryFirst("SELECT salt, rounds, hash, wrong, locked_until FROM keyword", r => new StoredKeyword(
-            (byte[])r[0],
-            r.GetInt32(1),
-            (byte[])r[2],
-            r.GetInt32(3),
-            r.GetInt64(4)
-        ));
+        var row = FindKeyword();
         if (row is null)
         {
             return KeywordCheckResult.NotSet;
         }
 
-        var lockedUntil = DateTimeOffset.FromUnixTimeMilliseconds(row.LockedUntil);
-        if (lockedUntil > now)
+        if (row.LockedUntil > now)
         {
             return KeywordCheckResult.Locked;
         }
@@ -107,24 +77,38 @@ internal sealed class SafetySettingsTable(StatementCache sql)
             && CryptographicOperations.FixedTimeEquals(Hash(keyword, row.Salt, row.Iterations), row.Hash)
         )
         {
-            sql.Execute("UPDATE keyword SET wrong = 0, locked_until = 0");
+            connection.Execute("UPDATE keyword SET wrong = 0, locked_until = 0");
             return KeywordCheckResult.Correct;
         }
 
         var failedAttempts = row.FailedAttempts + 1;
         var limitReached = failedAttempts >= MaxFailedAttempts;
-        sql.Execute(
-            "UPDATE keyword SET wrong = $0, locked_until = $1",
-            limitReached ? 0 : failedAttempts,
-            limitReached ? ApprovalTable.ToUnixMilliseconds(now + LockoutDuration) : 0L
+        connection.Execute(
+            "UPDATE keyword SET wrong = @wrong, locked_until = @lockedUntil",
+            new
+            {
+                wrong = limitReached ? 0 : failedAttempts,
+                lockedUntil = limitReached ? now + LockoutDuration : DateTimeOffset.UnixEpoch,
+            }
         );
         return limitReached ? KeywordCheckResult.Locked : KeywordCheckResult.Incorrect;
     }
 
+    private StoredKeyword? FindKeyword() =>
+        connection.QueryFirstOrDefault<StoredKeyword>(
+            "SELECT salt, rounds AS iterations, hash, wrong AS failed_attempts, locked_until FROM keyword"
+        );
+
     private static byte[] Hash(string keyword, byte[] salt, int iterations) =>
         Rfc2898DeriveBytes.Pbkdf2(keyword, salt, iterations, HashAlgorithmName.SHA512, HashBytes);
 
-    private sealed record StoredKeyword(byte[] Salt, int Iterations, byte[] Hash, int FailedAttempts, long LockedUntil);
+    internal sealed record StoredKeyword(
+        byte[] Salt,
+        int Iterations,
+        byte[] Hash,
+        int FailedAttempts,
+        DateTimeOffset LockedUntil
+    );
 }
 
 /// <summary>The stored policy as JSON, with the user who set it and when.</summary>

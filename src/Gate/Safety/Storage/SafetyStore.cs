@@ -1,18 +1,19 @@
+using Dapper;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Safety;
 
 /// <summary>Access to the tables within one transaction.</summary>
-internal sealed record SafetyTransaction(StatementCache Sql, AuditTable Audit)
+internal sealed record SafetyTransaction(SqliteConnection Connection, AuditTable Audit)
 {
-    public ApprovalTable Approvals { get; } = new(Sql);
-    public RunTable Runs { get; } = new(Sql);
-    public JobTable Jobs { get; } = new(Sql);
-    public UndoTable Undos { get; } = new(Sql);
-    public LimitTables Limits { get; } = new(Sql);
-    public TaintTable Taints { get; } = new(Sql);
-    public FileConsentTable FileConsents { get; } = new(Sql);
-    public SafetySettingsTable Settings { get; } = new(Sql);
+    public ApprovalTable Approvals { get; } = new(Connection);
+    public RunTable Runs { get; } = new(Connection);
+    public JobTable Jobs { get; } = new(Connection);
+    public UndoTable Undos { get; } = new(Connection);
+    public LimitTables Limits { get; } = new(Connection);
+    public TaintTable Taints { get; } = new(Connection);
+    public FileConsentTable FileConsents { get; } = new(Connection);
+    public SafetySettingsTable Settings { get; } = new(Connection);
 }
 
 /// <summary>
@@ -24,6 +25,7 @@ internal sealed class SafetyStore(string folder, TimeProvider time, MonotonicClo
 {
     private const string TotalChangesSql = "SELECT total_changes()";
     private const int MaxPendingEntries = 1024;
+    private static readonly string SetVersionSql = $"PRAGMA user_version = {SafetySchema.Version}";
     private static readonly TimeSpan BatchInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
 
@@ -71,11 +73,11 @@ internal sealed class SafetyStore(string folder, TimeProvider time, MonotonicClo
             try
             {
                 var transaction = Open();
-                transaction.Sql.Execute("BEGIN IMMEDIATE");
+                transaction.Connection.Execute("BEGIN IMMEDIATE");
                 var batch = TakePending();
                 try
                 {
-                    var changesBefore = transaction.Sql.QueryInt64(TotalChangesSql);
+                    var changesBefore = transaction.Connection.ExecuteScalar<long>(TotalChangesSql);
                     foreach (var entry in batch)
                     {
                         transaction.Audit.Append(entry);
@@ -84,16 +86,13 @@ internal sealed class SafetyStore(string folder, TimeProvider time, MonotonicClo
                     var result = change(transaction);
                     transaction.Audit.SaveHead();
                     // A read-only transaction does not need to wait for the disk.
-                    var wrote = transaction.Sql.QueryInt64(TotalChangesSql) != changesBefore;
+                    var wrote = transaction.Connection.ExecuteScalar<long>(TotalChangesSql) != changesBefore;
                     if (wrote)
                     {
-                        transaction.Sql.Execute(
-                            "UPDATE clock SET at = $0",
-                            ApprovalTable.ToUnixMilliseconds(clock.Now)
-                        );
+                        transaction.Connection.Execute("UPDATE clock SET at = @Now", new { clock.Now });
                     }
 
-                    transaction.Sql.Execute("COMMIT");
+                    transaction.Connection.Execute("COMMIT");
                     transaction.Audit.OnCommitted();
                     if (wrote)
                     {
@@ -340,13 +339,13 @@ internal sealed class SafetyStore(string folder, TimeProvider time, MonotonicClo
             throw new IOException("safety.db is read-only.");
         }
 
-        var sql = new StatementCache(_connection);
-        ThrowIfLost(hasTables: sql.QueryInt64("PRAGMA user_version") > 0);
-        sql.Execute("PRAGMA journal_mode = WAL");
-        sql.Execute("PRAGMA synchronous = FULL");
-        Migrate(sql);
-        clock.AdvanceTo(DateTimeOffset.FromUnixTimeMilliseconds(sql.QueryInt64("SELECT at FROM clock")));
-        var transaction = new SafetyTransaction(sql, new AuditTable(sql, AuditKey.Load(KeyFile), time));
+        ThrowIfLost(hasTables: _connection.ExecuteScalar<long>("PRAGMA user_version") > 0);
+        _connection.Execute("PRAGMA journal_mode = WAL");
+        _connection.Execute("PRAGMA synchronous = FULL");
+        Migrate(_connection);
+        var lastWrite = _connection.ExecuteScalar<long?>("SELECT at FROM clock") ?? 0;
+        clock.AdvanceTo(DateTimeOffset.FromUnixTimeMilliseconds(lastWrite));
+        var transaction = new SafetyTransaction(_connection, new AuditTable(_connection, AuditKey.Load(KeyFile), time));
         OnOpened?.Invoke(transaction);
         _transaction = transaction;
         IntegrityError = _transaction.Audit.IntegrityError ?? IntegrityError;
@@ -357,9 +356,9 @@ internal sealed class SafetyStore(string folder, TimeProvider time, MonotonicClo
         return _transaction;
     }
 
-    private static void Migrate(StatementCache sql)
+    private static void Migrate(SqliteConnection connection)
     {
-        var version = sql.QueryInt64("PRAGMA user_version");
+        var version = connection.ExecuteScalar<long>("PRAGMA user_version");
         if (version > SafetySchema.Version)
         {
             throw new InvalidDataException(
@@ -373,19 +372,19 @@ internal sealed class SafetyStore(string folder, TimeProvider time, MonotonicClo
             return;
         }
 
-        sql.Execute("BEGIN IMMEDIATE");
+        connection.Execute("BEGIN IMMEDIATE");
         foreach (var step in SafetySchema.Migrations.Skip((int)version))
         {
-            sql.Execute(step);
+            connection.Execute(step);
         }
 
         if (version < FactsMigration.Version)
         {
-            FactsMigration.Run(sql);
+            FactsMigration.Run(connection);
         }
 
-        sql.Execute($"PRAGMA user_version = {SafetySchema.Version}");
-        sql.Execute("COMMIT");
+        connection.Execute(SetVersionSql);
+        connection.Execute("COMMIT");
     }
 
     private bool HasPending()
@@ -419,7 +418,7 @@ internal sealed class SafetyStore(string folder, TimeProvider time, MonotonicClo
         transaction.Audit.OnRolledBack();
         try
         {
-            transaction.Sql.Execute("ROLLBACK");
+            transaction.Connection.Execute("ROLLBACK");
         }
         catch (SqliteException)
         {
@@ -465,7 +464,6 @@ internal sealed class SafetyStore(string folder, TimeProvider time, MonotonicClo
 
     private void Close()
     {
-        _transaction?.Sql.Dispose();
         _connection?.Dispose();
         _transaction = null;
         _connection = null;

@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Dapper;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Safety;
 
@@ -6,27 +8,22 @@ namespace Jarvis.Safety;
 internal sealed record StoredTaint(string Key, IReadOnlyList<UntrustedSource> Sources, DateTimeOffset Until);
 
 /// <summary>Stores the taint of API keys.</summary>
-internal sealed class TaintTable(StatementCache sql)
+internal sealed class TaintTable(SqliteConnection connection)
 {
     public List<StoredTaint> List(DateTimeOffset now) =>
-        sql.Query(
-            "SELECT key, sources, until FROM taints WHERE until > $0",
-            r => new StoredTaint(
-                r.GetString(0),
-                ReadSources(r.GetString(1)),
-                DateTimeOffset.FromUnixTimeMilliseconds(r.GetInt64(2))
-            ),
-            ApprovalTable.ToUnixMilliseconds(now)
-        );
+        [
+            .. connection
+                .Query<TaintRow>("SELECT key, sources, until FROM taints WHERE until > @now", new { now })
+                .Select(row => new StoredTaint(row.Key, ReadSources(row.Sources), row.Until)),
+        ];
 
     public void Save(StoredTaint taint, DateTimeOffset now)
     {
-        sql.Execute("DELETE FROM taints WHERE until <= $0", ApprovalTable.ToUnixMilliseconds(now));
-        sql.Execute(
-            "INSERT OR REPLACE INTO taints VALUES ($0, $1, $2)",
-            taint.Key,
-            JsonSerializer.Serialize(taint.Sources.ToList(), SafetyJson.Default.ListUntrustedSource),
-            ApprovalTable.ToUnixMilliseconds(taint.Until)
+        var sources = JsonSerializer.Serialize(taint.Sources.ToList(), SafetyJson.Default.ListUntrustedSource);
+        connection.Execute("DELETE FROM taints WHERE until <= @now", new { now });
+        connection.Execute(
+            "INSERT OR REPLACE INTO taints VALUES (@Key, @Sources, @Until)",
+            new TaintRow(taint.Key, sources, taint.Until)
         );
     }
 
@@ -48,4 +45,6 @@ internal sealed class TaintTable(StatementCache sql)
 
         return [UntrustedSource.FromText(text)];
     }
+
+    internal sealed record TaintRow(string Key, string Sources, DateTimeOffset Until);
 }

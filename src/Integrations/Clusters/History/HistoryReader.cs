@@ -1,4 +1,5 @@
 using System.Buffers;
+using Dapper;
 using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 
@@ -36,15 +37,14 @@ internal sealed class HistoryReader(HistoryLevel level, int stride, long start, 
     public void Add(SqliteFile file, string cluster, string target, long end)
     {
         using var connection = file.OpenReader();
-        if (ExecuteScalar(connection, "SELECT id FROM clusters WHERE key = $0", cluster) is not long id)
-        {
-            return;
-        }
-
-        if (
-            ExecuteScalar(connection, "SELECT slot FROM targets WHERE cluster = $0 AND target = $1", id, target)
-            is not long slot
-        )
+        var stored = connection.QueryFirstOrDefault<StoredSlot>(
+            """
+            SELECT t.cluster, t.slot FROM targets t JOIN clusters c ON c.id = t.cluster
+            WHERE c.key = @cluster AND t.target = @target
+            """,
+            new { cluster, target }
+        );
+        if (stored is null)
         {
             return;
         }
@@ -53,22 +53,13 @@ internal sealed class HistoryReader(HistoryLevel level, int stride, long start, 
         for (var number = level.Number; number >= 0; number--)
         {
             var source = HistoryLevel.All[number];
-            var through =
-                number == 0
-                    ? end
-                    : ExecuteScalar(
-                        connection,
-                        "SELECT through FROM rolled WHERE cluster = $0 AND level = $1",
-                        id,
-                        number
-                    ) as long?
-                        ?? 0;
+            var through = number == 0 ? end : HistoryStore.GetRolledUpThrough(connection, stored.Cluster, source);
             if (through <= from)
             {
                 continue;
             }
 
-            Add(connection, id, (int)slot, source, from, Math.Min(end, through));
+            Add(connection, stored.Cluster, stored.Slot, source, from, Math.Min(end, through));
             from = through;
         }
     }
@@ -91,22 +82,12 @@ internal sealed class HistoryReader(HistoryLevel level, int stride, long start, 
         var values = ArrayPool<ushort>.Shared.Rent(size);
         try
         {
-            using var command = CreateCommand(
-                connection,
-                "SELECT start, data FROM chunks WHERE cluster = $0 AND level = $1 AND start >= $2 AND start < "
-                    + "$3 AND part = $4",
-                cluster,
-                source.Number,
-                source.Floor(from),
-                end,
-                TargetGroup.IndexOf(slot)
-            );
-            using var reader = command.ExecuteReader();
-            while (reader.Read())
+            var part = TargetGroup.IndexOf(slot);
+            foreach (var chunk in HistoryStore.ReadChunks(connection, cluster, source, part, source.Floor(from), end))
             {
-                if (ChunkCodec.TryDecode((byte[])reader[1], values.AsSpan(0, size), source.Points))
+                if (ChunkCodec.TryDecode(chunk.Data, values.AsSpan(0, size), source.Points))
                 {
-                    Add(values, slot, source, reader.GetInt64(0));
+                    Add(values, slot, source, chunk.Start);
                 }
             }
         }
@@ -147,25 +128,5 @@ internal sealed class HistoryReader(HistoryLevel level, int stride, long start, 
         return _seconds[index] == 0 ? null : _sums[index] / _seconds[index];
     }
 
-    private static object? ExecuteScalar(SqliteConnection connection, string sql, params ReadOnlySpan<object> values)
-    {
-        using var command = CreateCommand(connection, sql, values);
-        return command.ExecuteScalar();
-    }
-
-    private static SqliteCommand CreateCommand(
-        SqliteConnection connection,
-        string sql,
-        params ReadOnlySpan<object> values
-    )
-    {
-        var command = connection.CreateCommand();
-        command.CommandText = sql;
-        for (var i = 0; i < values.Length; i++)
-        {
-            command.Parameters.AddWithValue($"${i}", values[i]);
-        }
-
-        return command;
-    }
+    internal sealed record StoredSlot(long Cluster, int Slot);
 }

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Dapper;
 using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 
@@ -20,10 +21,9 @@ internal sealed class HistoryStore : IDisposable
         _connection = file.OpenWriter(cacheKiB: 1000);
         try
         {
-            using var reader = CreateCommand("SELECT key, id FROM clusters").ExecuteReader();
-            while (reader.Read())
+            foreach (var (key, id) in ReadClusters())
             {
-                _clusters[reader.GetString(0)] = reader.GetInt64(1);
+                _clusters[key] = id;
             }
         }
         catch
@@ -49,34 +49,25 @@ internal sealed class HistoryStore : IDisposable
             """
         );
 
-    public IEnumerable<(string Cluster, string Target, int Slot)> ReadTargets()
-    {
-        using var command = CreateCommand(
-            "SELECT c.key, t.target, t.slot FROM targets t JOIN clusters c ON c.id = t.cluster"
+    public IEnumerable<TargetSlotRow> ReadTargets() =>
+        _connection.Query<TargetSlotRow>(
+            "SELECT c.key AS cluster, t.target, t.slot FROM targets t JOIN clusters c ON c.id = t.cluster"
         );
-        using var reader = command.ExecuteReader();
-        while (reader.Read())
-        {
-            yield return (reader.GetString(0), reader.GetString(1), reader.GetInt32(2));
-        }
-    }
 
     public void Write(MinuteBuffer minuteBuffer, IEnumerable<(string Target, int Slot)> added, long now)
     {
         using var transaction = _connection.BeginTransaction(deferred: false);
-        var cluster = GetOrCreateClusterId(minuteBuffer.Cluster);
+        var cluster = GetOrCreateClusterId(transaction, minuteBuffer.Cluster);
         foreach (var (target, slot) in added)
         {
-            Execute("INSERT OR REPLACE INTO targets VALUES ($0, $1, $2, $3)", cluster, target, slot, now);
+            WriteTarget(transaction, cluster, target, slot, now);
         }
 
-        var chunkExists =
-            (long)
-                ExecuteScalar(
-                    "SELECT EXISTS (SELECT 1 FROM chunks WHERE cluster = $0 AND level = 0 AND start = $1)",
-                    cluster,
-                    minuteBuffer.Start
-                )! == 1;
+        var chunkExists = _connection.ExecuteScalar<bool>(
+            "SELECT EXISTS (SELECT 1 FROM chunks WHERE cluster = @cluster AND level = 0 AND start = @Start)",
+            new { cluster, minuteBuffer.Start },
+            transaction
+        );
         for (var part = 0; part < minuteBuffer.Groups.Count; part++)
         {
             if (
@@ -89,10 +80,10 @@ internal sealed class HistoryStore : IDisposable
 
             if (chunkExists)
             {
-                Merge(cluster, HistoryLevel.All[0], minuteBuffer.Start, part, values);
+                Merge(transaction, cluster, HistoryLevel.All[0], minuteBuffer.Start, part, values);
             }
 
-            WriteChunk(cluster, HistoryLevel.All[0], minuteBuffer.Start, part, values, RawQuality);
+            WriteChunk(transaction, cluster, HistoryLevel.All[0], minuteBuffer.Start, part, values, RawQuality);
         }
 
         transaction.Commit();
@@ -103,26 +94,21 @@ internal sealed class HistoryStore : IDisposable
     public void Write(HistoryImport import, long now)
     {
         using var transaction = _connection.BeginTransaction(deferred: false);
-        var cluster = GetOrCreateClusterId(import.Cluster);
+        var cluster = GetOrCreateClusterId(transaction, import.Cluster);
         foreach (var (target, slot) in import.Slots)
         {
-            Execute("INSERT OR REPLACE INTO targets VALUES ($0, $1, $2, $3)", cluster, target, slot, now);
+            WriteTarget(transaction, cluster, target, slot, now);
         }
 
         foreach (var (level, start, part, values) in import.Chunks)
         {
-            Merge(cluster, level, start, part, values, keepStored: true);
-            WriteChunk(cluster, level, start, part, values, RawQuality);
+            Merge(transaction, cluster, level, start, part, values, keepStored: true);
+            WriteChunk(transaction, cluster, level, start, part, values, RawQuality);
         }
 
         foreach (var level in HistoryLevel.All.Skip(1))
         {
-            Execute(
-                "INSERT OR REPLACE INTO rolled VALUES ($0, $1, $2)",
-                cluster,
-                level.Number,
-                level.Floor(import.End)
-            );
+            SetRolledUpThrough(transaction, cluster, level, level.Floor(import.End));
         }
 
         transaction.Commit();
@@ -143,44 +129,35 @@ internal sealed class HistoryStore : IDisposable
         {
             var from = HistoryLevel.All[i - 1];
             var to = HistoryLevel.All[i];
-            var through = GetRolledUpThrough(cluster, to);
-            if (
-                ExecuteScalar(
-                    "SELECT min(start) FROM chunks WHERE cluster = $0 AND level = $1 AND start >= $2",
+            var through = GetRolledUpThrough(_connection, cluster, to);
+            var oldest = _connection.ExecuteScalar<long?>(
+                "SELECT min(start) FROM chunks WHERE cluster = @cluster AND level = @Number AND start >= @through",
+                new
+                {
                     cluster,
                     from.Number,
-                    through
-                )
-                is not long oldest
-            )
+                    through,
+                }
+            );
+            if (oldest is null)
             {
                 continue;
             }
 
-            var start = to.Floor(oldest);
-            var ready = i == 1 ? now - RollUpDelaySeconds : GetRolledUpThrough(cluster, from);
+            var start = to.Floor(oldest.Value);
+            var ready = i == 1 ? now - RollUpDelaySeconds : GetRolledUpThrough(_connection, cluster, from);
             if (start + to.Span > ready)
             {
                 continue;
             }
 
             using var transaction = _connection.BeginTransaction(deferred: false);
-            RollUp(cluster, from, to, start);
-            Execute("INSERT OR REPLACE INTO rolled VALUES ($0, $1, $2)", cluster, to.Number, start + to.Span);
-            Execute(
-                "DELETE FROM chunks WHERE cluster = $0 AND level = $1 AND start < $2",
-                cluster,
-                from.Number,
-                Math.Min(start + to.Span, now - from.Retention - from.Span)
-            );
-            Execute(
-                "DELETE FROM chunks WHERE cluster = $0 AND level = $1 AND start < $2",
-                cluster,
-                to.Number,
-                now - to.Retention - to.Span
-            );
+            RollUp(transaction, cluster, from, to, start);
+            SetRolledUpThrough(transaction, cluster, to, start + to.Span);
+            DeleteChunks(transaction, cluster, from, Math.Min(start + to.Span, now - from.Retention - from.Span));
+            DeleteChunks(transaction, cluster, to, now - to.Retention - to.Span);
             transaction.Commit();
-            Execute("PRAGMA incremental_vacuum(256)");
+            _connection.Execute("PRAGMA incremental_vacuum(256)");
             return true;
         }
 
@@ -193,42 +170,47 @@ internal sealed class HistoryStore : IDisposable
     /// </summary>
     public List<string> UpdateActiveTargets(string key, IReadOnlyList<string> activeTargets, long now)
     {
-        var expired = new List<string>();
         if (!_clusters.TryGetValue(key, out var cluster))
         {
-            return expired;
+            return [];
         }
 
         using var transaction = _connection.BeginTransaction(deferred: false);
         foreach (var target in activeTargets)
         {
-            Execute("UPDATE targets SET seen = $0 WHERE cluster = $1 AND target = $2", now, cluster, target);
+            _connection.Execute(
+                "UPDATE targets SET seen = @now WHERE cluster = @cluster AND target = @target",
+                new
+                {
+                    now,
+                    cluster,
+                    target,
+                },
+                transaction
+            );
         }
 
-        using (
-            var command = CreateCommand(
-                "DELETE FROM targets WHERE cluster = $0 AND seen < $1 RETURNING target",
-                cluster,
-                now - TargetRetentionSeconds
+        var expired = _connection
+            .Query<string>(
+                "DELETE FROM targets WHERE cluster = @cluster AND seen < @cutoff RETURNING target",
+                new { cluster, cutoff = now - TargetRetentionSeconds },
+                transaction
             )
-        )
-        using (var reader = command.ExecuteReader())
-        {
-            while (reader.Read())
-            {
-                expired.Add(reader.GetString(0));
-            }
-        }
+            .ToList();
 
         // Chunks expire only during roll-ups, which need new data. So the chunks of an inactive cluster are deleted
         // with its last target.
         if (
             expired.Count > 0
-            && ExecuteScalar("SELECT EXISTS (SELECT 1 FROM targets WHERE cluster = $0)", cluster) is 0L
+            && !_connection.ExecuteScalar<bool>(
+                "SELECT EXISTS (SELECT 1 FROM targets WHERE cluster = @cluster)",
+                new { cluster },
+                transaction
+            )
         )
         {
-            Execute("DELETE FROM chunks WHERE cluster = $0", cluster);
-            Execute("DELETE FROM rolled WHERE cluster = $0", cluster);
+            _connection.Execute("DELETE FROM chunks WHERE cluster = @cluster", new { cluster }, transaction);
+            _connection.Execute("DELETE FROM rolled WHERE cluster = @cluster", new { cluster }, transaction);
         }
 
         transaction.Commit();
@@ -239,42 +221,74 @@ internal sealed class HistoryStore : IDisposable
     public void DeleteCluster(string key)
     {
         using var transaction = _connection.BeginTransaction(deferred: false);
-        foreach (var table in (string[])["chunks", "targets", "rolled"])
-        {
-            Execute($"DELETE FROM {table} WHERE cluster IN (SELECT id FROM clusters WHERE key = $0)", key);
-        }
-
-        Execute("DELETE FROM clusters WHERE key = $0", key);
+        _connection.Execute(
+            """
+            DELETE FROM chunks WHERE cluster IN (SELECT id FROM clusters WHERE key = @key);
+            DELETE FROM targets WHERE cluster IN (SELECT id FROM clusters WHERE key = @key);
+            DELETE FROM rolled WHERE cluster IN (SELECT id FROM clusters WHERE key = @key);
+            DELETE FROM clusters WHERE key = @key
+            """,
+            new { key },
+            transaction
+        );
         transaction.Commit();
         _clusters.Remove(key);
     }
 
     public void Dispose() => _connection.Dispose();
 
-    private long GetRolledUpThrough(long cluster, HistoryLevel level) =>
-        ExecuteScalar("SELECT through FROM rolled WHERE cluster = $0 AND level = $1", cluster, level.Number) as long?
-        ?? 0;
+    public static long GetRolledUpThrough(SqliteConnection connection, long cluster, HistoryLevel level) =>
+        connection.ExecuteScalar<long?>(
+            "SELECT through FROM rolled WHERE cluster = @cluster AND level = @Number",
+            new { cluster, level.Number }
+        ) ?? 0;
 
-    private void RollUp(long cluster, HistoryLevel from, HistoryLevel to, long start)
+    /// <summary>Streams the chunks of one target group that start at or after <paramref name="from"/> and before the end.</summary>
+    public static IEnumerable<ChunkRow> ReadChunks(
+        SqliteConnection connection,
+        long cluster,
+        HistoryLevel level,
+        int part,
+        long from,
+        long end,
+        SqliteTransaction? transaction = null
+    ) =>
+        connection.Query<ChunkRow>(
+            """
+            SELECT start, data FROM chunks
+            WHERE cluster = @cluster AND level = @Number AND start >= @from AND start < @end AND part = @part
+            """,
+            new
+            {
+                cluster,
+                level.Number,
+                from,
+                end,
+                part,
+            },
+            transaction,
+            buffered: false
+        );
+
+    private IEnumerable<ClusterIdRow> ReadClusters() => _connection.Query<ClusterIdRow>("SELECT key, id FROM clusters");
+
+    private void RollUp(SqliteTransaction transaction, long cluster, HistoryLevel from, HistoryLevel to, long start)
     {
-        var parts = new List<long>();
-        using (
-            var command = CreateCommand(
-                "SELECT DISTINCT part FROM chunks WHERE cluster = $0 AND level = $1 AND start >= $2 AND start < $3",
+        var end = start + to.Span;
+        var parts = _connection.Query<int>(
+            """
+            SELECT DISTINCT part FROM chunks
+            WHERE cluster = @cluster AND level = @Number AND start >= @start AND start < @end
+            """,
+            new
+            {
                 cluster,
                 from.Number,
                 start,
-                start + to.Span
-            )
-        )
-        using (var reader = command.ExecuteReader())
-        {
-            while (reader.Read())
-            {
-                parts.Add(reader.GetInt64(0));
-            }
-        }
-
+                end,
+            },
+            transaction
+        );
         var fine = ArrayPool<ushort>.Shared.Rent(TargetGroup.SeriesCount * from.Points);
         var coarse = ArrayPool<ushort>.Shared.Rent(TargetGroup.SeriesCount * to.Points);
         try
@@ -283,28 +297,16 @@ internal sealed class HistoryStore : IDisposable
             {
                 var result = coarse.AsSpan(0, TargetGroup.SeriesCount * to.Points);
                 result.Clear();
-                using var command = CreateCommand(
-                    "SELECT start, data FROM chunks WHERE cluster = $0 AND level = $1 AND start >= $2 AND start < "
-                        + "$3 AND part = $4",
-                    cluster,
-                    from.Number,
-                    start,
-                    start + to.Span,
-                    part
-                );
-                using (var reader = command.ExecuteReader())
+                foreach (var chunk in ReadChunks(_connection, cluster, from, part, start, end, transaction))
                 {
-                    while (reader.Read())
+                    var source = fine.AsSpan(0, TargetGroup.SeriesCount * from.Points);
+                    if (ChunkCodec.TryDecode(chunk.Data, source, from.Points))
                     {
-                        var source = fine.AsSpan(0, TargetGroup.SeriesCount * from.Points);
-                        if (ChunkCodec.TryDecode((byte[])reader[1], source, from.Points))
-                        {
-                            Average(source, from, result, to, (int)(reader.GetInt64(0) - start) / to.Step);
-                        }
+                        Average(source, from, result, to, (int)(chunk.Start - start) / to.Step);
                     }
                 }
 
-                WriteChunk(cluster, to, start, (int)part, result, RollUpQuality);
+                WriteChunk(transaction, cluster, to, start, part, result, RollUpQuality);
             }
         }
         finally
@@ -349,24 +351,24 @@ internal sealed class HistoryStore : IDisposable
         }
     }
 
-    private void Merge(long cluster, HistoryLevel level, long start, int part, ushort[] values, bool keepStored = false)
+    private void Merge(
+        SqliteTransaction transaction,
+        long cluster,
+        HistoryLevel level,
+        long start,
+        int part,
+        ushort[] values,
+        bool keepStored = false
+    )
     {
-        if (
-            ExecuteScalar(
-                "SELECT data FROM chunks WHERE cluster = $0 AND level = $1 AND start = $2 AND part = $3",
-                cluster,
-                level.Number,
-                start,
-                part
-            )
-            is not byte[] data
-        )
+        var chunk = ReadChunks(_connection, cluster, level, part, start, start + 1, transaction).FirstOrDefault();
+        if (chunk is null)
         {
             return;
         }
 
         var stored = new ushort[values.Length];
-        if (!ChunkCodec.TryDecode(data, stored, level.Points))
+        if (!ChunkCodec.TryDecode(chunk.Data, stored, level.Points))
         {
             return;
         }
@@ -381,6 +383,7 @@ internal sealed class HistoryStore : IDisposable
     }
 
     private void WriteChunk(
+        SqliteTransaction transaction,
         long cluster,
         HistoryLevel level,
         long start,
@@ -388,45 +391,68 @@ internal sealed class HistoryStore : IDisposable
         ReadOnlySpan<ushort> values,
         int quality
     ) =>
-        Execute(
-            "INSERT OR REPLACE INTO chunks VALUES ($0, $1, $2, $3, $4)",
-            cluster,
-            level.Number,
-            start,
-            part,
-            ChunkCodec.Encode(values, level.Points, quality)
+        _connection.Execute(
+            "INSERT OR REPLACE INTO chunks VALUES (@cluster, @Number, @start, @part, @data)",
+            new
+            {
+                cluster,
+                level.Number,
+                start,
+                part,
+                data = (object)ChunkCodec.Encode(values, level.Points, quality),
+            },
+            transaction
         );
 
-    private long GetOrCreateClusterId(string key) =>
+    private void DeleteChunks(SqliteTransaction transaction, long cluster, HistoryLevel level, long before) =>
+        _connection.Execute(
+            "DELETE FROM chunks WHERE cluster = @cluster AND level = @Number AND start < @before",
+            new
+            {
+                cluster,
+                level.Number,
+                before,
+            },
+            transaction
+        );
+
+    private void WriteTarget(SqliteTransaction transaction, long cluster, string target, int slot, long now) =>
+        _connection.Execute(
+            "INSERT OR REPLACE INTO targets VALUES (@cluster, @target, @slot, @now)",
+            new
+            {
+                cluster,
+                target,
+                slot,
+                now,
+            },
+            transaction
+        );
+
+    private void SetRolledUpThrough(SqliteTransaction transaction, long cluster, HistoryLevel level, long through) =>
+        _connection.Execute(
+            "INSERT OR REPLACE INTO rolled VALUES (@cluster, @Number, @through)",
+            new
+            {
+                cluster,
+                level.Number,
+                through,
+            },
+            transaction
+        );
+
+    private long GetOrCreateClusterId(SqliteTransaction transaction, string key) =>
         _clusters.TryGetValue(key, out var id)
             ? id
-            : (long)
-                ExecuteScalar(
-                    "INSERT INTO clusters (key) VALUES ($0) ON CONFLICT (key) DO UPDATE SET key = $0 RETURNING id",
-                    key
-                )!;
+            : _connection.ExecuteScalar<long>(
+                "INSERT INTO clusters (key) VALUES (@key) ON CONFLICT (key) DO UPDATE SET key = @key RETURNING id",
+                new { key },
+                transaction
+            );
 
-    private object? ExecuteScalar(string sql, params ReadOnlySpan<object> values)
-    {
-        using var command = CreateCommand(sql, values);
-        return command.ExecuteScalar();
-    }
+    internal sealed record ClusterIdRow(string Key, long Id);
 
-    private void Execute(string sql, params ReadOnlySpan<object> values)
-    {
-        using var command = CreateCommand(sql, values);
-        command.ExecuteNonQuery();
-    }
+    internal sealed record TargetSlotRow(string Cluster, string Target, int Slot);
 
-    private SqliteCommand CreateCommand(string sql, params ReadOnlySpan<object> values)
-    {
-        var command = _connection.CreateCommand();
-        command.CommandText = sql;
-        for (var i = 0; i < values.Length; i++)
-        {
-            command.Parameters.AddWithValue($"${i}", values[i]);
-        }
-
-        return command;
-    }
+    internal sealed record ChunkRow(long Start, byte[] Data);
 }

@@ -1,3 +1,5 @@
+using System.Text.Json;
+using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Microsoft.Data.Sqlite;
 
@@ -22,6 +24,31 @@ public sealed class HashChainTests
     }
 
     [Fact]
+    public async Task Long_data_after_short_data_in_one_batch_is_stored_whole()
+    {
+        await using var fixture = EventLogFixture.CreateClosed();
+        var file = new SqliteFile(Path.Combine(fixture.Folder, "events.db"), fixture.Time, EventSchema.Schema);
+        var keyPath = Path.Combine(fixture.Folder, "events.key");
+        string[] texts = ["short", new('x', PendingEvent.MaxDataBytes - 2)];
+        var events = texts.Select(text =>
+            EventLogFixture.CreateEvent() with
+            {
+                Data = JsonElement.Parse($"\"{text}\""),
+            }
+        );
+
+        using (var store = new EventStore(file, keyPath, fixture.Time))
+        {
+            store.Append([.. events.Select(newEvent => new PendingEvent(newEvent, awaited: false))]);
+        }
+
+        await fixture.ReopenAsync();
+        var rows = await fixture.Log.ReadAfterAsync(0, texts.Length, Cancellation);
+        Assert.Equal(texts, rows.Select(row => row.Event.Data?.GetString()));
+        Assert.True((await fixture.Log.VerifyAsync(Cancellation)).Ok);
+    }
+
+    [Fact]
     public async Task An_empty_log_verifies()
     {
         await using var fixture = await EventLogFixture.OpenAsync();
@@ -35,6 +62,7 @@ public sealed class HashChainTests
     [Theory]
     [InlineData("UPDATE events SET type = 'guest.started' WHERE id = 7", 7)]
     [InlineData("UPDATE events SET at = at - 1 WHERE id = 7", 7)]
+    [InlineData("UPDATE events SET at = 'noon' WHERE id = 1", 1)]
     [InlineData("UPDATE events SET actor = 'eve' WHERE id = 7", 7)]
     [InlineData("UPDATE events SET target = '' WHERE id = 7", 7)]
     [InlineData("UPDATE events SET severity = 3 WHERE id = 20", 20)]

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Dapper;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Safety;
 
@@ -17,24 +19,23 @@ internal static partial class FactsMigration
     [GeneratedRegex(@"(?<actor>\S+) cancelled it\b")]
     private static partial Regex Cancellation { get; }
 
-    public static void Run(StatementCache sql)
+    public static void Run(SqliteConnection connection)
     {
-        MigrateApprovals(sql);
-        MigrateTaints(sql);
-        SupplementTargets(sql);
-        SupplementEndings(sql);
+        MigrateApprovals(connection);
+        MigrateTaints(connection);
+        SupplementTargets(connection);
+        SupplementEndings(connection);
     }
 
-    private static void MigrateApprovals(StatementCache sql)
+    private static void MigrateApprovals(SqliteConnection connection)
     {
-        var rows = sql.Query("SELECT id, plan, why, COALESCE(reason, '') FROM approvals", row =>
-            (row.GetString(0), row.GetString(1), row.GetString(2), row.GetString(3))
-        );
+        var rows = connection.Query<OldApproval>("SELECT id, plan, why, COALESCE(reason, '') AS reason FROM approvals");
         foreach (var (id, plan, why, reason) in rows)
         {
             try
             {
-                sql.Execute("UPDATE approvals SET plan = $1 WHERE id = $0", id, MigratePlan(plan, why, reason));
+                var migrated = MigratePlan(plan, why, reason);
+                connection.Execute("UPDATE approvals SET plan = @migrated WHERE id = @id", new { id, migrated });
             }
             catch (JsonException)
             {
@@ -62,55 +63,50 @@ internal static partial class FactsMigration
     }
 
     /// <summary>The sources were stored as one description per line.</summary>
-    private static void MigrateTaints(StatementCache sql)
+    private static void MigrateTaints(SqliteConnection connection)
     {
-        var rows = sql.Query("SELECT key, sources FROM taints WHERE NOT json_valid(sources)", row =>
-            (row.GetString(0), row.GetString(1))
-        );
+        var rows = connection.Query<OldTaint>("SELECT key, sources FROM taints WHERE NOT json_valid(sources)");
         foreach (var (key, lines) in rows)
         {
             var sources = lines.Split('\n').Select(SourceTextParser.Read).ToList();
             var json = JsonSerializer.Serialize(sources, SafetyJson.Default.ListUntrustedSource);
-            sql.Execute("UPDATE taints SET sources = $1 WHERE key = $0", key, json);
+            connection.Execute("UPDATE taints SET sources = @Sources WHERE key = @Key", new OldTaint(key, json));
         }
     }
 
-    private static void SupplementTargets(StatementCache sql)
+    private static void SupplementTargets(SqliteConnection connection)
     {
-        var rows = sql.Query(
+        var rows = connection.Query<PayloadField>(
             """
-            SELECT seq, json_extract(text, '$.targets') FROM payloads
+            SELECT seq, json_extract(text, '$.targets') AS value FROM payloads
             WHERE CASE WHEN json_valid(text) THEN
                 json_array_length(text, '$.targets') > 0 AND json_type(text, '$.targetDetails') IS NULL END
-            """,
-            row => (row.GetInt64(0), row.GetString(1))
+            """
         );
         foreach (var (seq, labels) in rows)
         {
             var targets = TargetLabelParser.ParseAll(ReadTexts(JsonNode.Parse(labels)));
             var details = JsonSerializer.SerializeToNode(targets, SafetyJson.Default.ListNamedTarget);
-            Supplement(sql, seq, new() { [AuditTargets.DetailsField] = details });
+            Supplement(connection, seq, new() { [AuditTargets.DetailsField] = details });
         }
     }
 
-    private static void SupplementEndings(StatementCache sql)
+    private static void SupplementEndings(SqliteConnection connection)
     {
-        var rows = sql.Query(
+        var rows = connection.Query<PayloadField>(
             """
-            SELECT seq, json_extract(text, '$.text') FROM payloads JOIN audit USING (seq)
-            WHERE part = $0 AND CASE WHEN json_valid(text) THEN
+            SELECT seq, json_extract(text, '$.text') AS value FROM payloads JOIN audit USING (seq)
+            WHERE part = @Outcome AND CASE WHEN json_valid(text) THEN
                 json_type(text, '$.text') = 'text' AND json_type(text, '$.cause') IS NULL END
-                AND (text LIKE '% cancelled it%' OR instr(text, $1) > 0)
+                AND (text LIKE '% cancelled it%' OR instr(text, @Interruption) > 0)
             """,
-            row => (row.GetInt64(0), row.GetString(1)),
-            (int)AuditPart.Outcome,
-            Interruption
+            new { AuditPart.Outcome, Interruption }
         );
         foreach (var (seq, text) in rows)
         {
             JsonObject fields = [];
             ParseEnding(text).Write(fields);
-            Supplement(sql, seq, fields);
+            Supplement(connection, seq, fields);
         }
     }
 
@@ -119,12 +115,20 @@ internal static partial class FactsMigration
             ? new(CauseCode.Cancelled, match.Groups["actor"].Value)
             : new(text == Interruption ? CauseCode.Interrupted : null, null);
 
-    private static void Supplement(StatementCache sql, long seq, JsonObject fields) =>
-        sql.Execute(
-            "INSERT INTO payload_supplements VALUES ($0, $1) ON CONFLICT DO UPDATE SET fields = json_patch(fields, $1)",
-            seq,
-            fields.ToJsonString()
+    private static void Supplement(SqliteConnection connection, long seq, JsonObject fields) =>
+        connection.Execute(
+            """
+            INSERT INTO payload_supplements VALUES (@seq, @fields)
+            ON CONFLICT DO UPDATE SET fields = json_patch(fields, @fields)
+            """,
+            new { seq, fields = fields.ToJsonString() }
         );
 
     private static List<string> ReadTexts(JsonNode? list) => [.. (list as JsonArray ?? []).Select(item => $"{item}")];
+
+    internal sealed record OldApproval(string Id, string Plan, string Why, string Reason);
+
+    internal sealed record OldTaint(string Key, string Sources);
+
+    internal sealed record PayloadField(long Seq, string Value);
 }
