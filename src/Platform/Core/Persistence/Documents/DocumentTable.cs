@@ -181,6 +181,10 @@ internal class DocumentTable<T>(DocumentKind<T> kind)
 
     protected virtual void OnDamaged(string id) { }
 
+    /// <summary>Like <see cref="List"/>, in a transaction that has written a document of this kind.</summary>
+    protected virtual List<T> ListAfterWrite(SqliteConnection connection, DocumentFilter filter) =>
+        List(connection, filter);
+
     private void ApplyRetention(SqliteConnection connection, DocumentFilter cluster)
     {
         if (kind.Retention is not { } retention || ListIds(connection, cluster).Count <= retention.MaxPerCluster)
@@ -188,7 +192,7 @@ internal class DocumentTable<T>(DocumentKind<T> kind)
             return;
         }
 
-        var expired = List(connection, cluster)
+        var expired = ListAfterWrite(connection, cluster)
             .Where(value => retention.IsOpen?.Invoke(value) is not true)
             .OrderBy(retention.GetTime)
             .SkipLast(retention.MaxPerCluster);

@@ -114,6 +114,11 @@ internal sealed class Documents<T>(DocumentKind<T> kind, AppDb db, ILogger? log 
         transaction.Notify(() => RaiseChanged(new(id, document?.Value)));
     }
 
+    protected override List<T> ListAfterWrite(SqliteConnection connection, DocumentFilter filter) =>
+        Kind.IsCached
+            ? [.. GetPendingCache(connection, db.Transaction).Values.Where(value => Matches(value, filter))]
+            : List(connection, filter);
+
     protected override void OnDamaged(string id)
     {
         if (_damaged.TryAdd(id, true))
