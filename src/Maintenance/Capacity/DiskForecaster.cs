@@ -130,7 +130,7 @@ internal sealed class DiskForecaster(
             guest.Node,
             name,
             severity,
-            $"The file system {MountUsage.Show(usage.MountPoint)} of {name} will be full within "
+            $"The file system {MountUsage.Show(usage.MountPoint)} of {guest.LiveName} will be full within "
                 + $"{when} at its current growth rate.",
             [
                 new("growth per day", Format(trend.PerDay)),

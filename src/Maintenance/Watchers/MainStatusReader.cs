@@ -84,6 +84,6 @@ internal sealed class MainStatusReader(
             alert.SilencedUntil > now ? alert.SilencedUntil : null
         ));
 
-        string GetThread(Alert alert) => ProblemGroup.FindRoot(alert, alertsById).ProblemId;
+        string GetThread(Alert alert) => ProblemLinker.FindRoot(alert, alertsById).ProblemId;
     }
 }

@@ -83,7 +83,7 @@ public sealed record MainAlert(
     internal bool IsSameProblem(Alert alert) =>
         Cluster == alert.Cluster
         && Target == alert.Target
-        && ProblemGroup.GetSubject(Kind, Target) == ProblemGroup.GetSubject(alert.Kind, alert.Target);
+        && ProblemLinker.GetSubject(Kind, Target) == ProblemLinker.GetSubject(alert.Kind, alert.Target);
 }
 
 /// <summary>The node or the guest that the main instance runs on.</summary>

@@ -129,12 +129,12 @@ internal static class HealthEvaluator
     /// <summary>Returns one problem per cause, worst first.</summary>
     public static List<Problem> FindProblems(HealthInputs inputs)
     {
-        var problems = ProblemGroup
-            .FromOpen(inputs.Alerts, inputs.Incidents)
-            .ConvertAll(group => ProblemFactory.Create(group, inputs.Snapshot, inputs.Now));
+        var problems = new ProblemLinker(inputs.Alerts, inputs.Incidents).Problems.ConvertAll(parts =>
+            ProblemFactory.Create(parts, inputs.Snapshot, inputs.Now)
+        );
         var subjects = inputs
-            .Alerts.Select(alert => ProblemGroup.GetSubject(alert.Kind, alert.Target))
-            .Concat(inputs.Incidents.Select(incident => ProblemGroup.GetSubject(incident.Kind, incident.Target)))
+            .Alerts.Select(alert => ProblemLinker.GetSubject(alert.Kind, alert.Target))
+            .Concat(inputs.Incidents.Select(incident => ProblemLinker.GetSubject(incident.Kind, incident.Target)))
             .ToHashSet();
         var failedChecks = inputs
             .Unchecked.Where(item => item.IsError && IsOnline(inputs.Snapshot, FindNode(inputs.Snapshot, item.Target)))
@@ -144,8 +144,8 @@ internal static class HealthEvaluator
             var isExpected = inputs.IsExpected(kind, target) || IsPartOfShutdown(inputs, kind, target);
             var isExplained =
                 kind is AlertKinds.CheckFailed
-                && subjects.Contains(ProblemGroup.GetSubject(AlertKinds.StorageOffline, target));
-            if (!isExpected && !isExplained && subjects.Add(ProblemGroup.GetSubject(kind, target)))
+                && subjects.Contains(ProblemLinker.GetSubject(AlertKinds.StorageOffline, target));
+            if (!isExpected && !isExplained && subjects.Add(ProblemLinker.GetSubject(kind, target)))
             {
                 var problem = ProblemFactory.CreateFault(inputs.Snapshot, kind, target, level);
                 var failed =

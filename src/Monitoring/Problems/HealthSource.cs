@@ -32,7 +32,7 @@ internal sealed class HealthSource(
                 .All.SelectMany(GetProblems)
                 .Concat(
                     GroupOutsideClusters(
-                        ProblemGroup.ByOwner(alerts.Active).Where(owner => clusters.Find(owner.Key) is null)
+                        ProblemLinker.ByOwner(alerts.Active).Where(owner => clusters.Find(owner.Key) is null)
                     )
                 )
                 .DistinctBy(problem => problem.Id)
@@ -58,7 +58,7 @@ internal sealed class HealthSource(
     {
         // Read before the alerts, so that "finished" is never combined with the alerts of an earlier moment.
         var firstChecksFinished = checkTracker.HaveFinished(cluster);
-        var byOwner = ProblemGroup.ByOwner(alerts.Active);
+        var byOwner = ProblemLinker.ByOwner(alerts.Active);
         return new(cluster.Current)
         {
             Now = time.GetUtcNow(),
@@ -87,11 +87,11 @@ internal sealed class HealthSource(
         [
             .. alertsByOwner
                 .SelectMany(members =>
-                    ProblemGroup.FromOpen(
+                    new ProblemLinker(
                         [.. members],
                         [.. incidents.Open.Where(incident => members.Any(alert => incident.Alerts.Contains(alert.Id)))]
-                    )
+                    ).Problems
                 )
-                .Select(group => ProblemFactory.Create(group, null, time.GetUtcNow())),
+                .Select(parts => ProblemFactory.Create(parts, null, time.GetUtcNow())),
         ];
 }

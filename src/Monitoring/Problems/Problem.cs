@@ -4,7 +4,7 @@ using Jarvis.Platform.Events;
 
 namespace Jarvis.Monitoring.Problems;
 
-/// <summary>One thing that is wrong: all alerts and incidents with the same cause. It is derived, not stored.</summary>
+/// <summary>One thing that is wrong: all alerts and incidents with the same cause. Its text is made when it is read.</summary>
 public sealed record Problem
 {
     /// <summary>The ID of the problem's first alert. A problem that returns within minutes keeps it.</summary>
@@ -102,6 +102,10 @@ public sealed record AffectedResource(string Target, string Name)
 {
     /// <summary>The resource's cluster. A backup server's problem can affect the guests of several.</summary>
     public string? Cluster { get; init; }
+
+    /// <summary>The guest was deleted, and another one has its VMID now.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsReplaced { get; init; }
 }
 
 /// <summary>What to do about a problem.</summary>

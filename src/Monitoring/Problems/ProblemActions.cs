@@ -31,11 +31,8 @@ internal sealed class ProblemActions(ProblemService problems, AlertStore alerts)
 
         reason = Normalize(reason);
         var summary = Describe($"{user} acknowledged the problem", reason);
-        foreach (var alertId in records.OwnAlertIds.Union(records.Dependents.Take(MaxDependents).Select(a => a.Id)))
-        {
-            await alerts.ChangeForUserAsync(alertId, summary, Acknowledge, user, cancellationToken);
-        }
-
+        var alertIds = records.OwnAlertIds.Union(records.Dependents.Take(MaxDependents).Select(a => a.Id));
+        await ChangeAsync(alertIds, summary, Acknowledge, user, cancellationToken);
         return true;
 
         Alert Acknowledge(Alert alert) =>
@@ -68,18 +65,38 @@ internal sealed class ProblemActions(ProblemService problems, AlertStore alerts)
         var summary = until is { } end
             ? Describe($"{user} silenced the problem until {Timestamps.Format(end)}", reason)
             : $"{user} ended the silence.";
-        foreach (var alertId in records.OwnAlertIds)
+        await ChangeAsync(
+            records.OwnAlertIds,
+            summary,
+            a => a with { SilencedUntil = until, SilencedBy = silencedBy, SilenceReason = reason },
+            user,
+            cancellationToken
+        );
+        return true;
+    }
+
+    /// <summary>The first event changes the problem. The others update their alerts' parts of its message.</summary>
+    private async Task ChangeAsync(
+        IEnumerable<string> alertIds,
+        string summary,
+        Func<Alert, Alert> change,
+        string user,
+        CancellationToken cancellationToken
+    )
+    {
+        List<string> affected = [];
+        foreach (var id in alertIds)
         {
-            await alerts.ChangeForUserAsync(
-                alertId,
-                summary,
-                a => a with { SilencedUntil = until, SilencedBy = silencedBy, SilenceReason = reason },
-                user,
-                cancellationToken
-            );
+            if (await alerts.FindAsync(id, cancellationToken) is { } alert && change(alert) != alert)
+            {
+                affected.Add(id);
+            }
         }
 
-        return true;
+        foreach (var id in affected)
+        {
+            await alerts.ChangeForUserAsync(id, summary, change, user, cancellationToken);
+        }
     }
 
     private static string? Normalize(string? reason) =>
@@ -89,15 +106,15 @@ internal sealed class ProblemActions(ProblemService problems, AlertStore alerts)
         reason is null ? $"{action}." : $"{action}: {reason}";
 
     /// <summary>A dependent alert, such as that of one guest on an offline node, does not stand for the node's problem.</summary>
-    private ProblemGroup? FindRecords(string id)
+    private ProblemParts? FindRecords(string id)
     {
-        var group = problems.FindOpenGroup(id);
-        if (group?.Dependents.Find(alert => alert.Id == id && id != group.Id) is not { } dependent)
+        var problem = problems.FindOpen(id);
+        if (problem?.Dependents.Find(alert => alert.Id == id && id != problem.Id) is not { } dependent)
         {
-            return group;
+            return problem;
         }
 
-        var single = new ProblemGroup(id);
+        var single = new ProblemParts(id);
         single.Alerts.Add(dependent);
         return single;
     }

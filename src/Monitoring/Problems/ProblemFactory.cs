@@ -9,70 +9,82 @@ internal static class ProblemFactory
     private const int MaxAffected = 500;
     private const int MaxRelated = 10;
 
-    public static Problem Create(ProblemGroup group, ClusterSnapshot? snapshot, DateTimeOffset now)
+    public static Problem Create(ProblemParts parts, ClusterSnapshot? snapshot, DateTimeOffset now)
     {
-        var alerts = group
+        var alerts = parts
             .Alerts.OrderBy(alert => ProblemKind.Get(alert.Kind).Rank)
             .ThenByDescending(alert => alert.RaisedAt)
             .ToList();
         // The incident of one guest says nothing about a mass crash.
         var massCrash = alerts.Find(alert => alert.Kind is AlertKinds.MassCrash);
-        var incident = group
+        var incident = parts
             .Incidents.Where(_ => massCrash is null)
             .OrderByDescending(incident => incident.State is IncidentState.Proposed)
+            // Of the incidents of several items, the one with a running fix or a cause says the most.
+            .ThenByDescending(i => i is { Item: not null, State: IncidentState.Acting or IncidentState.Verifying })
+            .ThenByDescending(i => i is { Item: not null, LikelyCause: not null })
             .ThenByDescending(incident => incident.OpenedAt)
             .FirstOrDefault();
-        var lead = alerts.FirstOrDefault() ?? ToAlert(incident!);
-        var severity = alerts.Select(a => a.Severity).Concat(group.Incidents.Select(i => i.Severity)).Max();
+        var lead = alerts.FirstOrDefault();
+        var subject = lead ?? (IProblemSubject)incident!;
+        var items = FailingItems.Find(alerts);
+        var summary = FailingItems.Summarize(items) ?? subject.Summary;
+        List<Evidence> evidence = [.. items.SelectMany(alert => alert.Evidence)];
+        var severity = alerts.Select(a => a.Severity).Concat(parts.Incidents.Select(i => i.Severity)).Max();
         var affected = alerts
-            .Concat(group.Dependents)
-            .Prepend(lead)
-            .Select(alert => new AffectedResource(alert.Target, alert.Name) { Cluster = alert.Cluster })
-            .DistinctBy(resource => (resource.Cluster, resource.Target))
+            .Concat(parts.Dependents)
+            .Prepend(subject)
+            .DistinctBy(part => (part.Cluster, part.Target))
+            .Select(part => new AffectedResource(part.Target, part.Name)
+            {
+                Cluster = part.Cluster,
+                IsReplaced = part.IsOfEarlierGuest,
+            })
             .ToList();
         var title = massCrash?.GetFacts<MassCrashFacts>() is { } facts
             ? facts.CreateTitle()
-            : ProblemTitles.Create(snapshot, lead.Kind, lead.Target);
-        var fix = CreateFix(ProblemKind.GetAdvice(lead.Kind, lead.Target, lead.Evidence, incident?.NextStep), incident);
-        var lastToEnd = lead.IsOpen || alerts.Exists(a => a.IsOpen) ? null : alerts.MaxBy(alert => alert.ClearedAt);
+            : ProblemTitles.Create(snapshot, subject);
+        var fix = CreateFix(ProblemKind.GetAdvice(subject.Kind, subject.Target, evidence, incident?.NextStep), incident);
+        if (massCrash is not null)
+        {
+            fix = fix with { Offers = MassCrashOffer.Create(parts.Dependents, snapshot) };
+        }
+
+        var lastToEnd = alerts.Exists(a => a.IsOpen) ? null : alerts.MaxBy(alert => alert.ClearedAt);
         var problem = new Problem
         {
-            Id = group.Id,
-            Cluster = lead.Cluster,
+            Id = parts.Id,
+            Cluster = subject.Cluster,
             Level = severity is AlertSeverity.Critical ? HealthLevel.Critical : HealthLevel.Warning,
-            Kind = lead.Kind,
-            Target = lead.Target,
-            Title = AlertKinds.IsApp(lead.Kind) ? lead.Summary.TrimEnd('.') : title,
+            Kind = subject.Kind,
+            Target = subject.Target,
+            Title = AlertKinds.IsApp(subject.Kind) ? summary.TrimEnd('.') : title,
             TrustedTitle = title,
-            ShortTitle = ProblemTitles.CreateShort(lead.Kind, lead.Target),
-            Summary = lead.Summary,
-            IsDescriptionTrusted = IsDescriptionTrusted(group, incident),
-            Related = [.. alerts.Select(alert => alert.Summary).Except([lead.Summary]).Take(MaxRelated)],
+            ShortTitle = ProblemTitles.CreateShort(subject.Kind, subject.Target),
+            Summary = summary,
+            IsDescriptionTrusted = IsDescriptionTrusted(parts, incident),
+            Related = [.. alerts.Select(a => a.Summary).Except(items.Select(a => a.Summary)).Take(MaxRelated)],
             Affected = [.. affected.Take(MaxAffected)],
             AffectedCount = affected.Count,
-            Cause = FindCause(lead, incident),
+            Cause = FindCause(subject.Kind, evidence, incident),
             ModelCause = incident?.ModelCause,
-            Evidence = [.. lead.Evidence.Where(item => item.IsFact)],
-            FileSystems = lead.Kind is AlertKinds.Disk or AlertKinds.DiskForecast
-                ? lead.GetFacts<ItemFacts>()?.Items?.Select(item => item.Name).ToList()
+            Evidence = [.. evidence.Where(item => item.IsFact)],
+            FileSystems = subject.Kind is AlertKinds.Disk or AlertKinds.DiskForecast
+                ? lead?.GetFacts<ItemFacts>()?.Items?.Select(item => item.Name).ToList()
                 : null,
-            TaskId = Evidence.FindTaskId(lead.Evidence),
-            Fix = ProblemRemedies.AddForAlert(
-                massCrash is null ? fix : fix with { Offers = MassCrashOffer.Create(group.Dependents, snapshot) },
-                lead,
-                incident,
-                snapshot?.View
-            ),
-            Since = alerts.Append(lead).Min(alert => alert.RaisedAt),
+            TaskId = Evidence.FindTaskId(evidence),
+            Fix = subject.IsOpen ? ProblemRemedies.AddForAlerts(fix, subject, items, incident, snapshot?.View) : fix,
+            Since = lead is null ? incident!.OpenedAt : alerts.Min(alert => alert.RaisedAt),
             ResolvedAt = lastToEnd?.ClearedAt,
             ClosedReason = lastToEnd?.ClosedReason,
-            NotChecked = MeasurementGaps.Describe(lead, snapshot),
-            AlertId = alerts.FirstOrDefault()?.Id,
+            NotChecked = MeasurementGaps.Describe(subject, snapshot),
+            AlertId = lead?.Id,
             IncidentId = incident?.Id,
         };
 
-        // An incident's message follows the acknowledgement and silence of its primary alert.
-        return AddAttention(problem, alerts.Find(alert => alert.Id == incident?.Alerts[0]) ?? lead, incident, now);
+        // An incident's message follows the silence that the autonomy level gave its primary alert.
+        var attended = alerts.Find(alert => alert.Id == incident?.Alerts[0]) ?? lead;
+        return attended is null ? problem : AddAttention(problem, attended, incident, now);
     }
 
     /// <summary>Adds the acknowledgement and silence of an alert.</summary>
@@ -156,20 +168,16 @@ internal static class ProblemFactory
         ];
 
     /// <summary>The alert of a pool or disk follows its state, while a diagnosis describes the moment at which it ran.</summary>
-    private static string? FindCause(Alert alert, Incident? incident) =>
-        alert.Kind
-            is AlertKinds.PoolHealth
-                or AlertKinds.DiskHealth
-                or AlertKinds.ThinMetadata
-                or AlertKinds.WriteErrors
-            ? Evidence.FindCause(alert.Evidence) ?? incident?.LikelyCause
-            : incident?.LikelyCause ?? Evidence.FindCause(alert.Evidence);
+    private static string? FindCause(string kind, List<Evidence> evidence, Incident? incident) =>
+        kind is AlertKinds.PoolHealth or AlertKinds.DiskHealth or AlertKinds.ThinMetadata or AlertKinds.WriteErrors
+            ? Evidence.FindCause(evidence) ?? incident?.LikelyCause
+            : incident?.LikelyCause ?? Evidence.FindCause(evidence);
 
     /// <summary>A diagnosis can quote logs, and the description and obstacle of a fix can quote errors.</summary>
-    private static bool IsDescriptionTrusted(ProblemGroup group, Incident? incident) =>
-        group.Alerts.Count > 0
-        && group
-            .Alerts.Concat(group.Dependents)
+    private static bool IsDescriptionTrusted(ProblemParts parts, Incident? incident) =>
+        parts.Alerts.Count > 0
+        && parts
+            .Alerts.Concat(parts.Dependents)
             .All(alert =>
                 ProblemKind.Get(alert.Kind).Trusted is not TrustedAlertText.None
                 && Evidence.FindCause(alert.Evidence) is null
@@ -198,18 +206,4 @@ internal static class ProblemFactory
             Offers = incident is { IsOpen: true } ? incident.Offers : [],
         };
     }
-
-    /// <summary>Creates a substitute for the cleared alert of an incident that is still open.</summary>
-    private static Alert ToAlert(Incident incident) =>
-        new()
-        {
-            Id = incident.Id,
-            Kind = incident.Kind,
-            Cluster = incident.Cluster,
-            Target = incident.Target,
-            Name = incident.Name,
-            Severity = incident.Severity,
-            Summary = incident.Summary,
-            RaisedAt = incident.OpenedAt,
-        };
 }

@@ -6,26 +6,33 @@ namespace Jarvis.Monitoring.Problems;
 internal static class ProblemRemedies
 {
     /// <summary>The fix of a known error comes first, and replaces the general commands of the alert's kind.</summary>
-    public static ProblemFix AddForAlert(ProblemFix fix, Alert alert, Incident? incident, ClusterView? view)
+    /// <param name="fix">The fix of an open problem.</param>
+    /// <param name="subject">What names the problem.</param>
+    /// <param name="alerts">The alerts of its failing items. Empty if only an incident is left.</param>
+    /// <param name="incident">The incident whose fix is shown.</param>
+    /// <param name="view">The cluster.</param>
+    public static ProblemFix AddForAlerts(
+        ProblemFix fix,
+        IProblemSubject subject,
+        IReadOnlyList<Alert> alerts,
+        Incident? incident,
+        ClusterView? view
+    )
     {
-        if (!alert.IsOpen)
-        {
-            return fix;
-        }
-
-        var known = alert.GetFacts<KnownErrorFacts>();
-        var isExplained = Evidence.Find(alert.Evidence, EvidenceKind.Advice) is not null;
+        var lead = subject as Alert;
+        var known = lead?.GetFacts<KnownErrorFacts>();
+        var isExplained = Evidence.Find(lead?.Evidence ?? [], EvidenceKind.Advice) is not null;
         var values = RemedyValues.Create(
             view,
-            alert.Target,
-            GetItems(alert),
-            ("node", alert.Node),
+            subject.Target,
+            [.. alerts.SelectMany(GetItems)],
+            ("node", subject.Node),
             RemedyValues.Flag("explained", isExplained)
         );
-        var general = Remedy.Resolve(alert.Kind, values);
+        var general = Remedy.Resolve(subject.Kind, values);
         // The incident's own fix has passed the guardrails of its runbook.
         var proposedTool = fix.State is ProblemFixState.Manual ? null : incident?.Proposal?.Tool;
-        ProposedCall[] ofError = known?.Offer is { } offer ? [new(offer.Tool, offer.Arguments, offer.Description)] : [];
+        ProposedCall[] ofError = lead?.Offer is { } offer ? [offer] : [];
         List<ProposedCall> offers =
         [
             .. ofError,

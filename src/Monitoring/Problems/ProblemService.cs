@@ -59,7 +59,7 @@ internal sealed class ProblemService(
     public async Task<ProblemHistory?> FindAsync(string id, CancellationToken cancellationToken)
     {
         var open = await ListOpenAsync(null, cancellationToken);
-        var problemId = FindOpenGroup(id)?.Id ?? await FindProblemIdAsync(id, cancellationToken);
+        var problemId = FindOpen(id)?.Id ?? await FindProblemIdAsync(id, cancellationToken);
         var problem = open.FirstOrDefault(p => p.Id == (problemId ?? id));
         if (problemId is null)
         {
@@ -80,15 +80,15 @@ internal sealed class ProblemService(
     }
 
     /// <summary>Returns the open problem that has this ID, or an alert or incident with it.</summary>
-    public ProblemGroup? FindOpenGroup(string id)
+    public ProblemParts? FindOpen(string id)
     {
-        var active = ProblemGroup.ByOwner(alerts.Active);
+        var active = ProblemLinker.ByOwner(alerts.Active);
         var open = incidents.Open;
         return active
             .Select(owner => owner.Key)
             .Union(open.Select(incident => incident.Cluster))
-            .SelectMany(key => ProblemGroup.FromOpen([.. active[key]], [.. open.Where(i => i.Cluster == key)]))
-            .FirstOrDefault(group => group.Contains(id));
+            .SelectMany(key => new ProblemLinker([.. active[key]], [.. open.Where(i => i.Cluster == key)]).Problems)
+            .FirstOrDefault(parts => parts.Contains(id));
     }
 
     private async Task<IReadOnlyList<Problem>> ListResolvedAsync(
@@ -121,19 +121,19 @@ internal sealed class ProblemService(
         ];
     }
 
-    private static ProblemGroup Collect(
+    private static ProblemParts Collect(
         string id,
         IReadOnlyList<Alert> candidates,
         IReadOnlyList<Incident> candidateIncidents
     )
     {
-        var group = new ProblemGroup(id);
-        group.Alerts.AddRange(candidates.Where(alert => alert.ProblemId == id));
-        group.Dependents.AddRange(
-            candidates.Where(alert => alert.ProblemId != id && group.Alerts.Exists(a => a.Id == alert.Cause))
+        var parts = new ProblemParts(id);
+        parts.Alerts.AddRange(candidates.Where(alert => alert.ProblemId == id));
+        parts.Dependents.AddRange(
+            candidates.Where(alert => alert.ProblemId != id && parts.Alerts.Exists(a => a.Id == alert.Cause))
         );
-        group.Incidents.AddRange(candidateIncidents.Where(incident => incident.ProblemId == id));
-        return group;
+        parts.Incidents.AddRange(candidateIncidents.Where(incident => incident.ProblemId == id));
+        return parts;
     }
 
     /// <summary>An incident can outlast its alert, which still holds the acknowledgement and silence.</summary>
@@ -147,13 +147,13 @@ internal sealed class ProblemService(
         (await alerts.Entries.FindAsync(id, cancellationToken))?.ProblemId
         ?? (await incidents.Entries.FindAsync(id, cancellationToken))?.ProblemId;
 
-    private Problem Describe(ProblemGroup group)
+    private Problem Describe(ProblemParts parts)
     {
-        var cluster = group.Alerts.FirstOrDefault()?.Cluster ?? group.Incidents[0].Cluster;
-        return ProblemFactory.Create(group, clusters.Find(cluster)?.Current, time.GetUtcNow());
+        var cluster = parts.Alerts.FirstOrDefault()?.Cluster ?? parts.Incidents[0].Cluster;
+        return ProblemFactory.Create(parts, clusters.Find(cluster)?.Current, time.GetUtcNow());
     }
 
-    private async Task<List<ProblemEvent>> ReadEventsAsync(ProblemGroup records, CancellationToken cancellationToken)
+    private async Task<List<ProblemEvent>> ReadEventsAsync(ProblemParts records, CancellationToken cancellationToken)
     {
         var ids = records.Alerts.Select(a => a.Id).Concat(records.Incidents.Select(i => i.Id));
         List<EventRow> rows = [];
@@ -181,5 +181,6 @@ internal sealed class ProblemService(
         return history;
     }
 
-    private static bool IsNews(EventRow row) => row.Event.Type is not ("incident.opened" or "incident.diagnosed");
+    private static bool IsNews(EventRow row) =>
+        row.Event.Type is not ("incident.opened" or "incident.diagnosed" or "incident.refreshed" or "alert.refreshed");
 }

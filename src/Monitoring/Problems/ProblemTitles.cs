@@ -6,6 +6,12 @@ namespace Jarvis.Monitoring.Problems;
 /// <summary>Describes a problem by kind and target alone. An alert's summary can quote task logs and other untrusted text; a title cannot.</summary>
 internal static class ProblemTitles
 {
+    /// <summary>A guest has the name in its record, because its VMID may be free or another guest's.</summary>
+    public static string Create(ClusterSnapshot? snapshot, IProblemSubject subject) =>
+        ResourceRef.Parse(subject.Target).Vmid is { } vmid && GuestResolver.IsGuestName(subject.Name, vmid)
+            ? $"{subject.Name} {GetPredicate(subject.Kind)}"
+            : Create(subject.IsOfEarlierGuest ? null : snapshot, subject.Kind, subject.Target);
+
     public static string Create(ClusterSnapshot? snapshot, string kind, string target)
     {
         var resource = ResourceRef.Parse(target);
@@ -19,11 +25,7 @@ internal static class ProblemTitles
             return $"Backups to {storage} failed";
         }
 
-        var predicate =
-            kind is ProblemKind.PartlyVisible
-                ? "is only partly visible to the API token"
-                : AlertCatalog.Kinds.GetValueOrDefault(kind)?.Title;
-        return $"{DescribeSubject(snapshot, target)} {predicate ?? "has an open alert"}";
+        return $"{DescribeSubject(snapshot, target)} {GetPredicate(kind)}";
     }
 
     /// <summary>Returns "Offline" for "Node pve2 is offline". Null if the title is about more than its target.</summary>
@@ -37,6 +39,11 @@ internal static class ProblemTitles
 
         return ProblemKind.Get(kind).ShortTitle ?? DisplayFormat.Capitalize(alertKind.Title);
     }
+
+    private static string GetPredicate(string kind) =>
+        kind is ProblemKind.PartlyVisible
+            ? "is only partly visible to the API token"
+            : AlertCatalog.Kinds.GetValueOrDefault(kind)?.Title ?? "has an open alert";
 
     private static string DescribeSubject(ClusterSnapshot? snapshot, string target)
     {

@@ -167,7 +167,7 @@ internal sealed class ProblemTools(
     private static List<int> ListGuests(Problem problem, string? cluster) =>
         [
             .. problem
-                .Affected.Where(resource => resource.Cluster == cluster)
+                .Affected.Where(resource => resource.Cluster == cluster && !resource.IsReplaced)
                 .Select(resource => ResourceRef.Parse(resource.Target).Vmid)
                 .OfType<int>(),
         ];

@@ -100,6 +100,7 @@ internal static class ProblemsApi
         // A VMID can occur in several clusters.
         bool IsTarget(AffectedResource resource) =>
             resource.Target == target
+            && !resource.IsReplaced
             && (selected is null || resource.Cluster == selected.Key || Alert.IsDeviceCluster(resource.Cluster));
     }
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Cli;
@@ -34,17 +35,17 @@ internal static class RebuildCommand
             }
 
             // Only the server migrates, because it takes a backup first.
-            if (OfflineAppDb.NeedsMigration(data, "monitoring"))
+            if (OfflineAppDb.NeedsMigration(data))
             {
                 return await FailAsync("jarvis.db needs a migration; start and stop the server once, then try again.");
             }
 
             var events = new EventReader(new(data.File("events.db"), TimeProvider.System));
-            var summary = OfflineAppDb.Write<string[]>(data, context =>
+            var summary = OfflineAppDb.Write<string[]>(data, connection =>
                 [
-                    RebuildProjection(context, AlertStore.Projection, "alerts"),
-                    RebuildProjection(context, IncidentStore.Projection, "incidents"),
-                    RebuildProjection(context, HealthScanWorker.Projection, "recommendations"),
+                    RebuildProjection(connection, AlertStore.Projection, "alerts"),
+                    RebuildProjection(connection, IncidentStore.Projection, "incidents"),
+                    RebuildProjection(connection, HealthScanWorker.Projection, "recommendations"),
                 ]
             );
             foreach (var line in summary)
@@ -54,10 +55,10 @@ internal static class RebuildCommand
 
             return 0;
 
-            string RebuildProjection<T>(AppDbContext context, Projection<T> projection, string label)
+            string RebuildProjection<T>(SqliteConnection connection, Projection<T> projection, string label)
                 where T : class, IProjectedEntry<T>
             {
-                var (eventCount, entryCount, correctedCount) = projection.Rebuild(context, after =>
+                var (eventCount, entryCount, correctedCount) = projection.Rebuild(connection, after =>
                 {
                     cancellationToken.ThrowIfCancellationRequested();
                     return events.ReadAfter(after, projection.Family, EventQuery.MaxLimit);

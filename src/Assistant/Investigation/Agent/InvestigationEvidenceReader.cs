@@ -94,6 +94,7 @@ internal sealed class InvestigationEvidenceReader(
 
         // An earlier model's guess is left out: quoting it would make it look verified.
         var earlier = candidates
+            .Where(i => !i.IsOfEarlierGuest)
             .Where(i => i.Target == subject.Target || i.Kind == run.Incident?.Kind)
             .OrderByDescending(i => i.Target == subject.Target)
             .Take(MaxEarlierIncidents)

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Maintenance.Apps;
 
@@ -8,7 +9,6 @@ namespace Jarvis.Maintenance.Apps;
 internal sealed class AppAlertWorker(
     AppReader reader,
     AppDiscoveryStore settings,
-    AppIncidentUpdater incidentUpdater,
     ServiceCheckAlerter serviceAlerts,
     EvaluationContextFactory contexts,
     MonitorStateRegistry monitorStates,
@@ -30,15 +30,17 @@ internal sealed class AppAlertWorker(
     protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         using var subscription = clusters.Subscribe(_ => Wake());
-        settings.Saved += Wake;
+        settings.Changed += OnSaved;
         try
         {
             await base.WorkAsync(stoppingToken);
         }
         finally
         {
-            settings.Saved -= Wake;
+            settings.Changed -= OnSaved;
         }
+
+        void OnSaved(DocumentChange<StoredAppDiscovery> change) => Wake();
     }
 
     protected override async Task TickAsync(CancellationToken cancellationToken)
@@ -85,9 +87,6 @@ internal sealed class AppAlertWorker(
         _times.AddOrUpdate(state.Cluster, times);
         return conditions;
     }
-
-    protected override Task OnReconciledAsync(string cluster, CancellationToken cancellationToken) =>
-        incidentUpdater.UpdateAsync(cluster, cancellationToken);
 
     private bool IsSuppressed(LiveCluster cluster, GuestView guest, EvaluationContext context) =>
         serviceAlerts.IsSuppressed(cluster.Key, guest, context)

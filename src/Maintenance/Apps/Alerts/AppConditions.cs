@@ -1,10 +1,9 @@
 using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
-using Jarvis.Platform.Core;
 
 namespace Jarvis.Maintenance.Apps;
 
-/// <summary>Derives the alert conditions of a guest from its apps. One alert of each kind lists all affected apps.</summary>
+/// <summary>Derives the alert conditions of a guest from its apps. Each app has its own alert, except while Docker is down.</summary>
 [AlertKind(
     AlertKinds.AppEngineDown,
     "has a Docker engine that is down",
@@ -23,8 +22,8 @@ namespace Jarvis.Maintenance.Apps;
 )]
 internal static class AppConditions
 {
+    [Limit("Apps of a guest that have an alert of one kind")]
     private const int MaxListed = 20;
-    private const int MaxNamed = 3;
 
     public static IReadOnlySet<string> Kinds { get; } = AlertCatalog.GetDeclaredKinds(typeof(AppConditions));
 
@@ -42,9 +41,11 @@ internal static class AppConditions
         var broken = guest.Apps.ToLookup(app => AppProblemRules.FindKind(guest, app), StringComparer.Ordinal);
         foreach (var kind in Kinds)
         {
-            var active = clusterAlerts.FirstOrDefault(alert => alert.Kind == kind && alert.Target == target);
-            var listed = active?.GetFacts<AppAlertFacts>()?.Apps;
-            var kept = (listed ?? []).Where(entry => Remains(guest, kind, entry)).ToList();
+            var listed = clusterAlerts
+                .Where(alert => alert.Kind == kind && alert.Target == target)
+                .SelectMany(alert => alert.GetFacts<AppAlertFacts>()?.Apps ?? [])
+                .DistinctBy(entry => entry.Id);
+            var kept = listed.Where(entry => Remains(guest, kind, entry)).ToList();
             var added = broken[kind]
                 .Where(app => !isSuppressed && !kept.Exists(entry => entry.Id == app.Item.Id))
                 .Select(app => new AlertedApp(
@@ -59,24 +60,47 @@ internal static class AppConditions
                 continue;
             }
 
-            List<string> names = [.. apps.Union(added).Select(app => app.Name)];
-            yield return new(
-                kind,
-                target,
-                guest.Guest.Node,
-                guest.Guest.DisplayName,
-                kind is AlertKinds.AppUnhealthy ? AlertSeverity.Warning : AlertSeverity.Critical,
-                Summarize(kind, names, guest.Guest.DisplayName),
-                apps.ConvertAll(app => new Evidence("app", $"“{app.Name}”: {app.Detail}"))
-            )
+            var conditions =
+                kind is AlertKinds.AppEngineDown
+                    ? [CreateEngineDown(guest, apps, added)]
+                    : apps.ConvertAll(app => CreateCondition(guest, kind, [app], [app.Name]) with { Item = app.Id });
+            foreach (var condition in conditions)
             {
-                Parent = outage is null ? null : (outage.Kind, outage.Target),
-                Measurement = broken[kind].Any() ? MeasuredItem.Current : GetMeasurement(guest, apps),
-                CauseKeys = apps.ConvertAll(app => app.Name),
-                Facts = AlertFacts.Write(new AppAlertFacts(apps)),
-            };
+                var isBroken = broken[kind].Any(app => condition.Item is null || app.Item.Id == condition.Item);
+                yield return condition with
+                {
+                    Parent = outage is null ? null : (outage.Kind, outage.Target),
+                    Measurement = isBroken ? MeasuredItem.Current : condition.Measurement,
+                };
+            }
         }
     }
+
+    private static AlertCondition CreateEngineDown(CurrentGuestApps guest, List<AlertedApp> apps, List<AlertedApp> added) =>
+        CreateCondition(guest, AlertKinds.AppEngineDown, apps, [.. apps.Union(added).Select(app => app.Name)]) with
+        {
+            CauseKeys = apps.ConvertAll(app => app.Name),
+        };
+
+    private static AlertCondition CreateCondition(
+        CurrentGuestApps guest,
+        string kind,
+        List<AlertedApp> apps,
+        List<string> names
+    ) =>
+        new(
+            kind,
+            guest.Guest.Ref,
+            guest.Guest.Node,
+            guest.Guest.DisplayName,
+            kind is AlertKinds.AppUnhealthy ? AlertSeverity.Warning : AlertSeverity.Critical,
+            FailingItems.Summarize(kind, names, guest.Guest.LiveName),
+            apps.ConvertAll(app => new Evidence("app", $"“{app.Name}”: {app.Detail}"))
+        )
+        {
+            Measurement = GetMeasurement(guest, apps),
+            Facts = AlertFacts.Write(new AppAlertFacts(apps)),
+        };
 
     private static MeasuredItem GetMeasurement(CurrentGuestApps guest, List<AlertedApp> alerted)
     {
@@ -97,18 +121,5 @@ internal static class AppConditions
 
         return guest.Apps.FirstOrDefault(app => app.Item.Id == entry.Id) is { } current
             && (AppProblemRules.FindKind(guest, current) == kind || AppProblemRules.MayPersist(kind, current.Item));
-    }
-
-    private static string Summarize(string kind, List<string> names, string guest)
-    {
-        var apps = NameList.Format(names, MaxNamed);
-        var isOne = names.Count == 1;
-        return kind switch
-        {
-            AlertKinds.AppEngineDown => $"Docker is down in {guest}, where it ran {apps}.",
-            AlertKinds.AppFailed => $"{apps} in {guest} {(isOne ? "has" : "have")} failed.",
-            AlertKinds.AppRestarting => $"{apps} in {guest} {(isOne ? "keeps" : "keep")} restarting.",
-            _ => $"{apps} in {guest} {(isOne ? "is" : "are")} unhealthy.",
-        };
     }
 }

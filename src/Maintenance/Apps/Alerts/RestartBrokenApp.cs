@@ -27,6 +27,8 @@ internal abstract class RestartBrokenApp(
 
     public override TimeSpan CoolDown => TimeSpan.FromMinutes(5);
 
+    public override bool FixesOneItem => true;
+
     public override bool IsVerifiedByAlert => true;
 
     public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromMinutes(3);
@@ -51,11 +53,10 @@ internal abstract class RestartBrokenApp(
             );
         }
 
-        // An app that a restart does not fix must not use up the attempts of the others.
-        var target = candidates[context.Attempts.Count % candidates.Count];
+        var target = candidates[0];
         return new RemediationPlan.Call(
             new() { ["app"] = target.Item.Id, ["guest"] = target.Guest.Vmid },
-            $"Restart {AppText.GetDisplayName(target.App.Name)} in {target.Guest.DisplayName}",
+            $"Restart {AppText.GetDisplayName(target.App.Name)} in {target.Guest.LiveName}",
             await FindApprovalReasonAsync(target, cancellationToken)
         );
     }
@@ -63,7 +64,7 @@ internal abstract class RestartBrokenApp(
     public override async ValueTask<bool?> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         (await FindAppsAsync(context, cancellationToken)).Count == 0;
 
-    /// <summary>Returns the apps of the alert that have not recovered. A manual run has no alert, and takes any app.</summary>
+    /// <summary>Returns the app of the alert unless it has recovered. A manual run has no alert, and takes any app.</summary>
     private async Task<List<CurrentApp>> FindAppsAsync(RunbookContext context, CancellationToken cancellationToken)
     {
         if (

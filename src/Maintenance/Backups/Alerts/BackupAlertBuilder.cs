@@ -1,6 +1,5 @@
 using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
-using Jarvis.Platform.Core;
 using AlertKey = (string Kind, string Target);
 
 namespace Jarvis.Maintenance.Backups;
@@ -204,7 +203,7 @@ internal sealed class BackupAlertBuilder(
             guest.Node,
             guest.DisplayName,
             AlertSeverity.Warning,
-            $"The backup of {guest.DisplayName}{DescribeTarget(failure.Storage)} failed: {BackupErrors.Describe(failure.Error!)}.",
+            $"The backup of {guest.LiveName}{DescribeTarget(failure.Storage)} failed: {BackupErrors.Describe(failure.Error!)}.",
             GetEvidence(failure)
         )
         {
@@ -253,7 +252,7 @@ internal sealed class BackupAlertBuilder(
             ))
             .ToList();
         var job = findJobName?.Invoke(runs[0]) is { } name ? $"Backup job \"{name}\"" : "A backup job";
-        var affected = guests.Count == 0 ? "" : $" Not backed up: {ListNames(guests)}.";
+        var affected = guests.Count == 0 ? "" : LiveText.Create($" Not backed up: {ListNames(guests)}.");
         return new(
             AlertKinds.BackupFailed,
             ResourceRef.Node(node),
@@ -310,6 +309,6 @@ internal sealed class BackupAlertBuilder(
 
     private static string DescribeTarget(string? storage) => storage is null ? "" : $" to {storage}";
 
-    private static string ListNames(List<BackupVerdict> verdicts) =>
-        NameList.Format(verdicts.ConvertAll(verdict => verdict.Guest.DisplayName), BackupAlertGroups.MaxNames);
+    private static LiveText ListNames(List<BackupVerdict> verdicts) =>
+        LiveText.FormatList(verdicts.ConvertAll(verdict => verdict.Guest.LiveName), BackupAlertGroups.MaxNames);
 }

@@ -27,7 +27,7 @@ internal sealed class BackupAlertGroups(ClusterView view)
 
         return raised with
         {
-            Summary = $"{parent.Summary} The oldest last backup is from {Timestamps.Format(at)}.",
+            LiveSummary = $"{parent.LiveSummary} The oldest last backup is from {Timestamps.Format(at)}.",
             Evidence = [.. parent.Evidence, oldest with { Label = "oldest last backup", Kind = EvidenceKind.Fact }],
         };
     }
@@ -63,9 +63,9 @@ internal sealed class BackupAlertGroups(ClusterView view)
 
     private static AlertCondition CreateParent(string kind, StorageView storage, List<AlertCondition> members)
     {
-        var names = NameList.Format(members.ConvertAll(member => member.Name), MaxNames);
+        var names = LiveText.FormatList(members.ConvertAll(member => member.GetLiveName()), MaxNames);
         var severity = members.Max(member => member.Severity);
-        AlertCondition Create(string summary, params Evidence[] evidence) =>
+        AlertCondition Create(LiveText summary, params Evidence[] evidence) =>
             new(kind, storage.Ref, storage.Node, storage.Name, severity, summary, evidence)
             {
                 Facts = AlertFacts.Write(new BackupStorageFacts(storage.Name)),

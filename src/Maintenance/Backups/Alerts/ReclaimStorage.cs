@@ -146,12 +146,12 @@ internal sealed class ReclaimStorage(ManagedSnapshotStore restorePoints, LiveClu
         new(context.Storage is { Used: { } used, Total: > 0 and var total } && used < total * TargetUsage);
 
     /// <summary>The guest that has the backup's VMID now is not named if the backup is of an earlier one.</summary>
-    private string DescribeOwner(RunbookContext context, Backup backup)
+    private LiveText DescribeOwner(RunbookContext context, Backup backup)
     {
         var isFormer =
             clusters.Find(context.Snapshot.View.Key)?.Ledger.IsOfEarlierGuest(backup.Vmid, backup.At) is true;
         var guest = isFormer ? null : context.Snapshot.Guest(backup.Vmid ?? 0);
-        return guest?.DisplayName ?? FormattableString.Invariant($"guest {backup.Vmid}");
+        return guest?.LiveName ?? FormattableString.Invariant($"guest {backup.Vmid}");
     }
 
     private static async Task<Result<IReadOnlyList<Backup>, string>> ListBackupsAsync(

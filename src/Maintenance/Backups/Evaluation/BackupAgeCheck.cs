@@ -139,7 +139,7 @@ internal static class BackupAgeCheck
             guest.Node,
             name,
             severity,
-            $"The last backup of {name} is {Durations.FormatAge(TimeSpan.FromDays(age))} old.",
+            $"The last backup of {guest.LiveName} is {Durations.FormatAge(TimeSpan.FromDays(age))} old.",
             [
                 DescribeLastBackup(
                     backups[0],
@@ -223,7 +223,7 @@ internal static class BackupAgeCheck
             guest.Node,
             name,
             severity,
-            $"The last backup of {name}{place} is {Durations.FormatAge(now - last)} old{remark}.",
+            $"The last backup of {guest.LiveName}{place} is {Durations.FormatAge(now - last)} old{remark}.",
             [
                 DescribeLastBackup(last, null),
                 .. jobs.Take(4).Select(job => new Evidence($"backup job \"{job.Name}\"", Describe(job))),

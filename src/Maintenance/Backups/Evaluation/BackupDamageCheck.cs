@@ -35,8 +35,8 @@ internal static class BackupDamageCheck
             name,
             GetSeverity(backups),
             failed == backups.Count
-                ? $"All backups of {name} failed verification."
-                : $"A backup of {name} failed verification.",
+                ? LiveText.Create($"All backups of {guest.LiveName} failed verification.")
+                : LiveText.Create($"A backup of {guest.LiveName} failed verification."),
             [
                 new(damaged.VolumeId, "failed", "ok", damaged.CreatedAt),
                 new("damaged backups", string.Create(CultureInfo.InvariantCulture, $"{failed} of {backups.Count}")),
@@ -51,7 +51,7 @@ internal static class BackupDamageCheck
             guest.Node,
             guest.DisplayName,
             GetSeverity(backups),
-            DescribeMissingKey(guest.DisplayName, backup.Storage),
+            DescribeMissingKey(guest.LiveName, backup.Storage),
             [
                 new("key of the backup", backup.Volume.Encrypted ?? "", null, backup.CreatedAt),
                 Evidence.ForAdvice(KeyAdvice),
@@ -67,12 +67,12 @@ internal static class BackupDamageCheck
                 guest.Node,
                 guest.DisplayName,
                 AlertSeverity.Warning,
-                $"The restore test of {guest.DisplayName} failed: {error}",
+                $"The restore test of {guest.LiveName} failed: {error}",
                 [Evidence.ForFailure("restore test", error, latest.FinishedAt)]
             )
             : null;
 
-    public static string DescribeMissingKey(string guests, string storage) =>
+    public static LiveText DescribeMissingKey(LiveText guests, string storage) =>
         $"The backups of {guests} on {storage} cannot be restored: the storage does not have their encryption key.";
 
     private static AlertSeverity GetSeverity(List<BackupFile> backups) =>

@@ -135,7 +135,7 @@ internal sealed class ReplicationCheck(
             node,
             $"replication {job.Job}",
             offlineNode is null && job.Failures >= 3 ? AlertSeverity.Critical : AlertSeverity.Warning,
-            $"Replication of {guest?.DisplayName ?? "a guest"} to {job.To} is failing{(explanation?.Title is { } title ? $": {title}" : "")}.",
+            $"Replication of {guest?.LiveName ?? "a guest"} to {job.To} is failing{(explanation?.Title is { } title ? $": {title}" : "")}.",
             [
                 new("failures", job.Failures.ToString(CultureInfo.InvariantCulture), "0"),
                 new("error", job.Error ?? "not reported"),
@@ -148,6 +148,7 @@ internal sealed class ReplicationCheck(
             ]
         )
         {
+            Item = job.Job,
             Parent = offlineNode is null ? null : (AlertKinds.NodeOffline, ResourceRef.Node(offlineNode)),
             Facts = AlertFacts.Write(
                 new KnownErrorFacts(offer) { Command = explanation?.CreateCommand(guest?.Vmid, node) }

@@ -6,10 +6,10 @@ using Jarvis.Platform.Events;
 namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
-/// A current or past symptom of a problem. At most one alert is active per kind and target; its severity can change while it is
-/// active.
+/// A current or past symptom of a problem. At most one alert is active per kind, target and item; its severity can change
+/// while it is active. It shows the acknowledgement and the silence of its problem.
 /// </summary>
-public sealed record Alert : IProjectedEntry<Alert>
+public sealed record Alert : IProjectedEntry<Alert>, IProblemSubject
 {
     /// <summary>The <see cref="Cluster"/> of alerts about backup servers. It is not a valid cluster key.</summary>
     internal const string BackupServerCluster = "_pbs";
@@ -31,12 +31,24 @@ public sealed record Alert : IProjectedEntry<Alert>
     public required string Target { get; init; }
     public string? Node { get; init; }
 
+    /// <summary>Identifies the failing part of the target, such as a service check or an app. Null for the whole target.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Item { get; init; }
+
     /// <summary>The display name of the target, such as <c>jellyfin (104)</c>.</summary>
     public required string Name { get; init; }
     public required AlertSeverity Severity { get; init; }
 
     /// <summary>A one-sentence description for users.</summary>
     public required string Summary { get; init; }
+
+    /// <summary>Where the summary refers to guests. For the monitor's own use.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Mentions { get; init; }
+
+    /// <summary>The fix that the catalog of known errors offers.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ProposedCall? Offer { get; init; }
 
     /// <summary>The measurements and facts that raised the alert.</summary>
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
@@ -45,7 +57,7 @@ public sealed record Alert : IProjectedEntry<Alert>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public JsonElement? Facts { get; init; }
 
-    /// <summary>Identifies the unrelated causes that share this alert, such as apps or sensors.</summary>
+    /// <summary>Identifies the unrelated causes that share this alert, such as file systems or sensors.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? CauseKeys { get; init; }
 
@@ -93,6 +105,19 @@ public sealed record Alert : IProjectedEntry<Alert>
 
     internal ResourceRef Resource => ResourceRef.Parse(Target);
 
+    internal AlertIdentity Identity => new(Kind, Target, Item);
+
+    internal LiveText LiveSummary
+    {
+        get => new(Summary, Mentions);
+        init => (Summary, Mentions) = (value.Text, value.Mentions);
+    }
+
+    /// <inheritdoc cref="IProblemSubject.IsOfEarlierGuest"/>
+    internal bool IsOfEarlierGuest { get; init; }
+
+    bool IProblemSubject.IsOfEarlierGuest => IsOfEarlierGuest;
+
     /// <summary>The alert of a crash has no other kind of parent.</summary>
     internal bool IsPartOfMassCrash => Cause is not null && AlertKinds.IsCrash(Kind);
 
@@ -118,7 +143,21 @@ public sealed record Alert : IProjectedEntry<Alert>
         where TFacts : class => AlertFacts.Read<TFacts>(Facts);
 
     DateTimeOffset IProjectedEntry<Alert>.GetOpenedAt() => RaisedAt;
+
+    Alert IProjectedEntry<Alert>.Render(GuestResolver guests) =>
+        this with
+        {
+            Name = guests.RenderName(Target, Name),
+            Node = IsOpen ? guests.Find(Resource.Vmid)?.Node ?? Node : Node,
+            LiveSummary = LiveSummary.Render(guests),
+            Evidence = Evidence.Render(item => item.Render(guests)),
+            Offer = Offer?.Render(guests),
+            IsOfEarlierGuest = !IsOpen && guests.IsReplaced(Resource.Vmid),
+        };
 }
+
+/// <summary>What an alert is about. At most one alert with an identity is open in a cluster.</summary>
+internal readonly record struct AlertIdentity(string Kind, string Target, string? Item = null);
 
 [JsonConverter(typeof(CamelCaseEnumConverter<AlertSeverity>))]
 public enum AlertSeverity

@@ -14,17 +14,12 @@ internal sealed class AlertReconciler(
     IAlertSilencePolicy silencePolicy,
     MonitorSettingsStore settings,
     TimeProvider time
-) : IDisposable
+)
 {
     private const int MaxRecentAlerts = 200;
 
-    /// <summary>Checks run in parallel, and their alerts must find each other to become one problem.</summary>
-    private readonly SemaphoreSlim _raiseLock = new(1, 1);
-
     /// <summary>When a target was deleted. A later one with its ID continues neither its problems nor their silences.</summary>
     private readonly ConcurrentDictionary<(string Cluster, string Target), DateTimeOffset> _deletedAt = new();
-
-    public void Dispose() => _raiseLock.Dispose();
 
     /// <exception cref="EventStoreUnavailableException">A change could not be stored.</exception>
     public async Task CloseDeletedGuestAsync(string cluster, string target, CancellationToken cancellationToken)
@@ -36,12 +31,29 @@ internal sealed class AlertReconciler(
         }
     }
 
+    /// <summary>Ends the alerts of guests that Proxmox has stopped listing, without waiting for their checks to run.</summary>
+    /// <exception cref="EventStoreUnavailableException">A change could not be stored.</exception>
+    public async Task CloseUnlistedGuestsAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    {
+        foreach (var alert in alerts.Active.Where(a => a.Cluster == cluster.Key))
+        {
+            if (
+                alert.Resource.Vmid is { } vmid
+                && cluster.Current.Guest(vmid) is null
+                && cluster.Ledger.Find(vmid)?.Last.GoneAt > alert.RaisedAt
+            )
+            {
+                await alerts.CloseAsync(alert, CloseReasons.Unmonitored, cancellationToken);
+            }
+        }
+    }
+
     /// <param name="cluster">The cluster key.</param>
     /// <param name="kinds">
     /// The alert kinds that were evaluated. Alerts of these kinds are cleared if they have no condition, unless their
     /// node is offline or reports nothing.
     /// </param>
-    /// <param name="conditions">The current conditions, one per kind and target.</param>
+    /// <param name="conditions">The current conditions, one per kind, target and item.</param>
     /// <param name="cancellationToken">Cancels between two alerts.</param>
     /// <exception cref="EventStoreUnavailableException">A change could not be stored. The next evaluation retries it.</exception>
     public async Task ReconcileAsync(
@@ -52,58 +64,55 @@ internal sealed class AlertReconciler(
     )
     {
         var clusterAlerts = alerts.Active.Where(a => a.Cluster == cluster).ToList();
-        var active = clusterAlerts.DistinctBy(a => (a.Kind, a.Target)).ToDictionary(a => (a.Kind, a.Target));
+        var active = clusterAlerts.DistinctBy(a => a.Identity).ToDictionary(a => a.Identity);
         foreach (var duplicate in clusterAlerts.Except(active.Values).ToList())
         {
             await alerts.CloseAsync(duplicate, CloseReasons.Duplicate, cancellationToken);
         }
 
         var outages = active.Values.Where(a => ProblemKind.Get(a.Kind).IsNodeOutage).ToList();
-
         var currentKeys = conditions.Select(c => c.Key).ToHashSet();
         var alertsById = active.Values.ToDictionary(a => a.Id, StringComparer.Ordinal);
         IReadOnlyList<Alert>? cleared = null;
         var children = conditions.Where(c => c.Parent is not null).ToLookup(c => c.Parent);
+        var guests = new GuestResolver(clusters.Find(cluster), time.GetUtcNow()) { IsRecordOpen = true };
+        var successors = OldCombinedAlerts.Split(active, conditions);
 
         // Parent conditions come first, so that dependent alerts can refer to their IDs.
         foreach (var condition in conditions.OrderBy(c => c.Parent is null ? 0 : 1))
         {
             var thresholds = condition.Basis?.ComputeDigest(cluster, condition);
-            var alert = active.GetValueOrDefault(condition.Key);
-            var cause = condition.Parent is { } key
-                ? active.GetValueOrDefault(key)?.Id
+            var alert = active.GetValueOrDefault(condition.Identity);
+            var cause = condition.Parent is var (parentKind, parentTarget)
+                ? active.GetValueOrDefault(new(parentKind, parentTarget))?.Id
                 : condition.ExternalCause ?? FindOutage(condition, alert, outages)?.Id;
-            if (alert is null && condition.Measurement is not MeasuredItem.Current)
+            if (alert is null && successors.TryGetValue(condition.Identity, out var combined))
             {
-                continue;
-            }
-
-            if (alert is null)
-            {
-                cleared ??= await ListClearedAsync(cluster, cancellationToken);
-                var created = CreateAlert(cluster, condition, cause);
-                active[condition.Key] = await RaiseAsync(
-                    created with
-                    {
-                        ProblemId = FindAdoptedProblem(condition, children, active) ?? created.Id,
-                        ThresholdDigest = thresholds,
-                        SilencedUntil = await GetSilenceAsync(created, children[condition.Key], cancellationToken),
-                    },
-                    cleared,
+                var successor = CreateAlert(cluster, condition, cause) with { ProblemId = combined.ProblemId };
+                active[condition.Identity] = await alerts.RaiseAsync(
+                    Attention.From(combined).ApplyTo(successor with { SilencedUntil = combined.SilencedUntil }),
                     cancellationToken
                 );
             }
+            else if (alert is null && condition.Measurement is MeasuredItem.Current)
+            {
+                cleared ??= await ListClearedAsync(cluster, cancellationToken);
+                var created = CreateAlert(cluster, condition, cause);
+                var members = children[condition.Key];
+                created = ProblemLinker.Adopt(created, members.Select(c => active.GetValueOrDefault(c.Identity))) with
+                {
+                    ThresholdDigest = thresholds,
+                    SilencedUntil = await GetSilenceAsync(created, members, cancellationToken),
+                };
+                active[condition.Identity] = await RaiseAsync(created, cleared, cancellationToken);
+            }
             else if (
-                alert.Severity != condition.Severity
-                || alert.Cause != cause
-                || condition.AddsCauseTo(alert)
-                || alert.CauseKeys is null && condition.CauseKeys is not null
-                || !condition.HasVolatileSummary && alert.Summary != condition.Summary
-                || thresholds is not null && thresholds != alert.ThresholdDigest
-                || HasNewAdvice(alert, condition)
-                || HasOtherFileSystems(alert, condition)
-                || alert.Kind is AlertKinds.MassCrash && !alert.Evidence.SequenceEqual(condition.Evidence)
-                || Evidence.FindTaskId(alert.Evidence) != Evidence.FindTaskId(condition.Evidence)
+                alert is not null
+                && (
+                    alert.Cause != cause
+                    || thresholds is not null && thresholds != alert.ThresholdDigest
+                    || HasChanged(alert, condition, guests)
+                )
             )
             {
                 var endingParent =
@@ -126,10 +135,12 @@ internal sealed class AlertReconciler(
                                 : RenewAttention(ApplySilence(a, alert, silence), condition)
                         ) with
                         {
+                            Item = condition.Item,
                             Severity = condition.Severity,
-                            Summary = condition.Summary,
+                            LiveSummary = condition.LiveSummary,
                             Evidence = condition.Evidence,
-                            Facts = condition.Facts,
+                            Facts = KnownErrorFacts.RemoveOffer(condition.Facts),
+                            Offer = condition.Offer,
                             CauseKeys = condition.CauseKeys,
                             ThresholdDigest = thresholds ?? a.ThresholdDigest,
                             Cause = cause,
@@ -141,10 +152,11 @@ internal sealed class AlertReconciler(
             }
         }
 
-        var measurements = conditions.ToLookup(c => c.Key, c => (MeasuredItem?)c.Measurement);
-        foreach (var alert in active.Values.Where(a => kinds.Contains(a.Kind)).OrderBy(a => a.Cause is null ? 1 : 0))
+        var measurements = conditions.ToLookup(c => c.Identity, c => (MeasuredItem?)c.Measurement);
+        var evaluated = active.Where(entry => kinds.Contains(entry.Key.Kind));
+        foreach (var (identity, alert) in evaluated.OrderBy(entry => entry.Value.Cause is null ? 1 : 0))
         {
-            var measurement = FindGap(alert) ?? measurements[(alert.Kind, alert.Target)].FirstOrDefault();
+            var measurement = FindGap(alert) ?? measurements[identity].FirstOrDefault();
             await (
                 measurement is null
                     ? EndAsync(alert, conditions, cancellationToken)
@@ -152,6 +164,19 @@ internal sealed class AlertReconciler(
             );
         }
     }
+
+    /// <summary>A check repeats its last result until it runs again, so its text can have earlier names of guests.</summary>
+    private static bool HasChanged(Alert alert, AlertCondition condition, GuestResolver guests) =>
+        alert.Severity != condition.Severity
+        || alert.Item != condition.Item
+        || condition.AddsCauseTo(alert)
+        || alert.CauseKeys is null && condition.CauseKeys is not null
+        || !condition.HasVolatileSummary && alert.Summary != condition.LiveSummary.Render(guests).Text
+        || HasNewAdvice(alert, condition)
+        || HasOtherFileSystems(alert, condition)
+        || alert.Kind is AlertKinds.MassCrash
+            && !alert.Evidence.SequenceEqual(condition.Evidence.Select(item => item.Render(guests)))
+        || Evidence.FindTaskId(alert.Evidence) != Evidence.FindTaskId(condition.Evidence);
 
     private async Task EndAsync(
         Alert alert,
@@ -162,9 +187,11 @@ internal sealed class AlertReconciler(
         var hasOtherCondition = conditions.Any(condition => condition.Target == alert.Target);
         var reason = CloseReasons.Find(alert, clusters.Find(alert.Cluster)?.Current, hasOtherCondition)
             ?? ThresholdBasis.FindCloseReason(alert, await settings.ReadAsync(cancellationToken));
+        var isPartial = conditions.Any(condition => condition.Key == (alert.Kind, alert.Target));
+        var summary = isPartial ? $"Cleared: {alert.Summary}" : AlertCatalog.GetClearedSummary(alert);
         await (
             reason is null
-                ? alerts.ClearAsync(alert.Id, AlertCatalog.GetClearedSummary(alert), cancellationToken)
+                ? alerts.ClearAsync(alert.Id, summary, cancellationToken)
                 : alerts.CloseAsync(alert, reason, cancellationToken)
         );
     }
@@ -184,17 +211,7 @@ internal sealed class AlertReconciler(
             .SetEquals(alert.GetFacts<ItemFacts>()?.Items?.Select(item => item.Name) ?? []);
 
     private static Alert RenewAttention(Alert alert, AlertCondition condition) =>
-        condition.AddsCauseTo(alert)
-            ? alert with
-            {
-                AcknowledgedBy = null,
-                AcknowledgeReason = null,
-                // A silence that the autonomy level set stays.
-                SilencedUntil = alert.SilencedBy is null ? alert.SilencedUntil : null,
-                SilencedBy = null,
-                SilenceReason = null,
-            }
-            : alert;
+        condition.AddsCauseTo(alert) ? new Attention().ApplyTo(alert) : alert;
 
     /// <summary>What goes wrong on a node while it is down is part of that outage. An earlier alert has its own cause.</summary>
     private static Alert? FindOutage(AlertCondition condition, Alert? existing, List<Alert> outages) =>
@@ -203,17 +220,6 @@ internal sealed class AlertReconciler(
             : outages.Find(outage =>
                 outage.Node == condition.Node && (existing is null || existing.Cause == outage.Id)
             );
-
-    /// <summary>A failure that spreads from one guest to several stays one problem when it gets a common alert.</summary>
-    private static string? FindAdoptedProblem(
-        AlertCondition parent,
-        ILookup<(string Kind, string Target)?, AlertCondition> children,
-        Dictionary<(string Kind, string Target), Alert> active
-    ) =>
-        children[parent.Key]
-            .Select(child => active.GetValueOrDefault(child.Key))
-            .FirstOrDefault(alert => alert is { Cause: null } && alert.Kind == parent.Kind)
-            ?.ProblemId;
 
     /// <summary>A mass crash stands for its guests, so it has the shortest of their silences.</summary>
     private async Task<DateTimeOffset?> GetSilenceAsync(
@@ -271,31 +277,27 @@ internal sealed class AlertReconciler(
     private static Alert ApplySilence(Alert current, Alert read, DateTimeOffset? until) =>
         current.SilencedUntil == read.SilencedUntil ? current with { SilencedUntil = until } : current;
 
-    private async Task<Alert> RaiseAsync(Alert alert, IReadOnlyList<Alert> cleared, CancellationToken cancellationToken)
-    {
-        if (alert.Cause is not null)
-        {
-            return await alerts.RaiseAsync(alert, cancellationToken);
-        }
-
-        await _raiseLock.WaitAsync(cancellationToken);
-        try
-        {
-            var open = alerts.Active.Where(a => a.Cluster == alert.Cluster).ToList();
-            return await alerts.RaiseAsync(ProblemLinker.Link(alert, open, cleared), cancellationToken);
-        }
-        finally
-        {
-            _raiseLock.Release();
-        }
-    }
+    /// <summary>Checks run in parallel, and their alerts must find each other, so the store's lock covers the linking.</summary>
+    private Task<Alert> RaiseAsync(Alert alert, IReadOnlyList<Alert> cleared, CancellationToken cancellationToken) =>
+        alerts.CreateAndRaiseAsync(
+            () =>
+                alert.Cause is null
+                    ? ProblemLinker.Link(alert, [.. alerts.Active.Where(a => a.Cluster == alert.Cluster)], cleared)
+                    : alert,
+            cancellationToken
+        );
 
     private async Task<IReadOnlyList<Alert>> ListClearedAsync(string cluster, CancellationToken cancellationToken)
     {
         try
         {
             var cleared = await alerts.Entries.ListAsync(cluster, false, null, MaxRecentAlerts, cancellationToken);
-            return [.. cleared.Where(a => a.RaisedAt > _deletedAt.GetValueOrDefault((cluster, a.Target)))];
+            return
+            [
+                .. cleared.Where(a =>
+                    !a.IsOfEarlierGuest && a.RaisedAt > _deletedAt.GetValueOrDefault((cluster, a.Target))
+                ),
+            ];
         }
         catch (DbException)
         {
@@ -345,11 +347,14 @@ internal sealed class AlertReconciler(
             Cluster = cluster,
             Target = condition.Target,
             Node = condition.Node,
+            Item = condition.Item,
             Name = condition.Name,
             Severity = condition.Severity,
             Summary = condition.Summary,
+            Mentions = condition.LiveSummary.Mentions,
+            Offer = condition.Offer,
             Evidence = condition.Evidence,
-            Facts = condition.Facts,
+            Facts = KnownErrorFacts.RemoveOffer(condition.Facts),
             CauseKeys = condition.CauseKeys,
             RaisedAt = time.GetUtcNow(),
             Cause = cause,

@@ -1,14 +1,22 @@
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 
 namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Stores active and cleared alerts.</summary>
-internal sealed class AlertStore(AppDb db, EventLog events, RecordMigration migration, TimeProvider time) : IDisposable
+internal sealed class AlertStore(
+    AppDb db,
+    EventLog events,
+    RecordMigration migration,
+    LiveClusters clusters,
+    TimeProvider time
+) : IDisposable
 {
-    public static Projection<Alert> Projection { get; } = new("alert", MonitoringJson.Default.Alert);
+    public static Projection<Alert> Projection { get; } = new AlertProjection();
 
-    public EventSourcedStore<Alert> Entries { get; } = new(Projection, db, events, migration.RunAsync);
+    public EventSourcedStore<Alert> Entries { get; } =
+        new(Projection, db, events, migration.RunAsync, clusters, new ProblemStore(db));
 
     /// <summary>
     /// The active alerts, oldest first. Also empty until the store has loaded: check <see cref="Error"/>.
@@ -31,7 +39,19 @@ internal sealed class AlertStore(AppDb db, EventLog events, RecordMigration migr
 
     /// <exception cref="EventStoreUnavailableException">The alert could not be stored and was not raised.</exception>
     public Task<Alert> RaiseAsync(Alert alert, CancellationToken cancellationToken) =>
-        Entries.AddAsync(CreateEvent("alert.raised", alert, alert.Summary), alert, cancellationToken);
+        CreateAndRaiseAsync(() => alert, cancellationToken);
+
+    /// <summary>Raises an alert that depends on the active ones. No other change comes between the two.</summary>
+    /// <exception cref="EventStoreUnavailableException">The alert could not be stored and was not raised.</exception>
+    public Task<Alert> CreateAndRaiseAsync(Func<Alert> create, CancellationToken cancellationToken) =>
+        Entries.AddAsync(
+            () =>
+            {
+                var alert = Entries.Unfiltered.Render(create());
+                return (CreateEvent("alert.raised", alert, alert.Summary), alert);
+            },
+            cancellationToken
+        );
 
     /// <param name="id">The ID of an active alert.</param>
     /// <param name="change">Returns the updated alert. Returning null or an equal record leaves it unchanged.</param>
@@ -57,13 +77,16 @@ internal sealed class AlertStore(AppDb db, EventLog events, RecordMigration migr
         Entries.ChangeAsync(
             id,
             current =>
-                change(current) is { } updated && updated != current
+                change(current) is { } changed && Entries.Unfiltered.Render(changed) is var updated && updated != current
                     ? (CreateEvent("alert.changed", updated, summary ?? updated.Summary, actor), updated)
                     : null,
             cancellationToken
         );
 
-    /// <summary>Stores a user's change, also of a cleared alert, whose problem stays open as long as its incident.</summary>
+    /// <summary>
+    /// Applies a user's change to the problem of an alert, and reports it in an event of that alert even if the problem has
+    /// it already. The alert can have cleared, because its problem stays open as long as its incident.
+    /// </summary>
     /// <exception cref="EventStoreUnavailableException">The change could not be stored and was not applied.</exception>
     public async Task ChangeForUserAsync(
         string id,
@@ -73,8 +96,12 @@ internal sealed class AlertStore(AppDb db, EventLog events, RecordMigration migr
         CancellationToken cancellationToken
     )
     {
-        await ChangeAsync(id, summary, change, user, cancellationToken);
-        if (await FindAsync(id, cancellationToken) is { IsOpen: false } cleared && change(cleared) != cleared)
+        var changed = await Entries.ChangeAsync(
+            id,
+            current => (CreateEvent("alert.changed", current, summary, user), change(current)),
+            cancellationToken
+        );
+        if (changed is null && await FindAsync(id, cancellationToken) is { IsOpen: false } cleared)
         {
             await Entries.AddAsync(
                 CreateEvent("alert.changed", cleared, summary, user),

@@ -1,6 +1,6 @@
 namespace Jarvis.Monitoring.Problems;
 
-/// <summary>The apps that an alert of a guest is about, the latest to fail first.</summary>
+/// <summary>The app that an alert of a guest is about, or the apps of a Docker engine that is down.</summary>
 internal sealed record AppAlertFacts(IReadOnlyList<AlertedApp> Apps);
 
 /// <summary>An app in an alert. Its name is untrusted text.</summary>

@@ -7,6 +7,29 @@ namespace Jarvis.Monitoring.Problems;
 /// <summary>An observed value with its label and its threshold or expected value, formatted for display.</summary>
 public sealed record Evidence(string Label, string Value, string? Expected = null, DateTimeOffset? At = null)
 {
+    internal Evidence(string label, LiveText value, string? expected = null, DateTimeOffset? at = null)
+        : this(label, value.Text, expected, at) => Mentions = value.Mentions;
+
+    /// <summary>Where the value refers to guests. For the monitor's own use.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Mentions { get; init; }
+
+    /// <summary>Where the label refers to guests. For the monitor's own use.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? LabelMentions { get; init; }
+
+    internal LiveText LiveValue
+    {
+        get => new(Value, Mentions);
+        init => (Value, Mentions) = (value.Text, value.Mentions);
+    }
+
+    internal LiveText LiveLabel
+    {
+        get => new(Label, LabelMentions);
+        init => (Label, LabelMentions) = (value.Text, value.Mentions);
+    }
+
     /// <summary>What the value is. The label is only for display.</summary>
     public EvidenceKind Kind { get; init; }
 
@@ -33,9 +56,9 @@ public sealed record Evidence(string Label, string Value, string? Expected = nul
     internal static Evidence ForFailure(string label, string error, DateTimeOffset? at) =>
         new(label, error, "OK", at) { Kind = EvidenceKind.Failure };
 
-    internal static Evidence ForCause(string cause) => new("cause", cause) { Kind = EvidenceKind.Cause };
+    internal static Evidence ForCause(LiveText cause) => new("cause", cause) { Kind = EvidenceKind.Cause };
 
-    internal static Evidence ForAdvice(string advice) => new("what to do", advice) { Kind = EvidenceKind.Advice };
+    internal static Evidence ForAdvice(LiveText advice) => new("what to do", advice) { Kind = EvidenceKind.Advice };
 
     /// <summary>Returns the cause and the advice as plain text. Empty if the catalog had no match.</summary>
     internal static Evidence[] FromExplanation(ErrorExplanation? explanation) =>
@@ -50,6 +73,15 @@ public sealed record Evidence(string Label, string Value, string? Expected = nul
 
     internal static string? FindTaskId(IEnumerable<Evidence> evidence) =>
         evidence.FirstOrDefault(item => item.IsTaskId)?.Value;
+
+    internal Evidence Render(GuestResolver guests) =>
+        Mentions is null && LabelMentions is null
+            ? this
+            : this with
+            {
+                LiveLabel = LiveLabel.Render(guests),
+                LiveValue = LiveValue.Render(guests),
+            };
 
     internal string Describe()
     {

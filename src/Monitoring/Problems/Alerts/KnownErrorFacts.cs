@@ -1,3 +1,5 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Jarvis.Integrations.Clusters;
 
@@ -8,4 +10,13 @@ internal sealed record KnownErrorFacts(OfferedFix? Offer)
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public FixCommand? Command { get; init; }
+
+    /// <summary>The offer names its guest, so it is stored as <see cref="Alert.Offer"/>, which follows a rename.</summary>
+    public static JsonElement? RemoveOffer(JsonElement? facts) =>
+        facts is { ValueKind: JsonValueKind.Object } stored
+        && JsonObject.Create(stored) is { } fields
+        && fields["offer"] is not null
+        && fields.Remove("offer")
+            ? JsonElement.Parse(fields.ToJsonString())
+            : facts;
 }

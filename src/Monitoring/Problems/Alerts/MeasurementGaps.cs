@@ -6,16 +6,16 @@ namespace Jarvis.Monitoring.Problems;
 internal static class MeasurementGaps
 {
     /// <summary>Returns the node that is needed to measure the alert's target, if it is offline or reports nothing.</summary>
-    public static NodeView? FindSilentNode(Alert alert, ClusterSnapshot? snapshot)
+    public static NodeView? FindSilentNode(IProblemSubject subject, ClusterSnapshot? snapshot)
     {
-        var name = alert.Resource.Vmid is { } vmid ? snapshot?.Guest(vmid)?.Node : alert.Node;
+        var name = ResourceRef.Parse(subject.Target).Vmid is { } vmid ? snapshot?.Guest(vmid)?.Node : subject.Node;
         return snapshot?.Node(name ?? "") is { Status: not NodeStatus.Online, Missing: false } node ? node : null;
     }
 
     /// <summary>Returns a sentence, or null if the alert has a current measurement.</summary>
-    public static string? Describe(Alert alert, ClusterSnapshot? snapshot)
+    public static string? Describe(IProblemSubject subject, ClusterSnapshot? snapshot)
     {
-        if (!alert.IsOpen || alert.Kind is AlertKinds.ClusterUnreachable)
+        if (!subject.IsOpen || subject.Kind is AlertKinds.ClusterUnreachable)
         {
             return null;
         }
@@ -25,15 +25,16 @@ internal static class MeasurementGaps
             return "The cluster is shut down or unreachable.";
         }
 
-        var isAboutOutage = ClusterStateTracker.Kinds.Contains(alert.Kind);
-        if ((alert.IsNotChecked || !isAboutOutage) && FindSilentNode(alert, snapshot) is { } node)
+        var isNotChecked = subject is Alert { IsNotChecked: true };
+        var isAboutOutage = ClusterStateTracker.Kinds.Contains(subject.Kind);
+        if ((isNotChecked || !isAboutOutage) && FindSilentNode(subject, snapshot) is { } node)
         {
             return $"{node.Name} {(node.Status is NodeStatus.Offline ? "is offline" : "does not report its status")}.";
         }
 
-        return snapshot?.Guest(alert.Resource.Vmid ?? 0) switch
+        return snapshot?.Guest(ResourceRef.Parse(subject.Target).Vmid ?? 0) switch
         {
-            _ when !alert.IsNotChecked => null,
+            _ when !isNotChecked => null,
             _ when isAboutOutage => "Jarvis is shutting its node down, or has just started it.",
             { Status: not GuestStatus.Running } guest => $"{guest.DisplayName} is not running.",
             _ => "There is no new measurement.",

@@ -4,7 +4,7 @@ using Jarvis.Platform.Core;
 
 namespace Jarvis.Monitoring.Problems;
 
-/// <summary>Reports the certificates of nodes that have expired or expire soon.</summary>
+/// <summary>Reports the first certificate of each node that has expired or expires soon.</summary>
 [AlertKind(AlertKinds.Certificate, "has an expired or expiring certificate")]
 internal sealed class CertificateCheck(HealthDataReader healthData, TimeProvider time) : NodeAlertCheck(time)
 {
@@ -20,28 +20,20 @@ internal sealed class CertificateCheck(HealthDataReader healthData, TimeProvider
         CancellationToken cancellationToken
     ) =>
         await healthData.GetCertificatesAsync(context.Cluster, node, cancellationToken) is { } certificates
-            ? CreateConditions(context, node, certificates)
+            ? [.. certificates.OrderBy(c => c.ExpiresAt).SelectMany(c => CreateConditions(context, node, c)).Take(1)]
             : null;
 
-    private List<AlertCondition> CreateConditions(
-        AlertCheckContext context,
-        string node,
-        IReadOnlyList<NodeCertificate> certificates
-    )
+    private List<AlertCondition> CreateConditions(AlertCheckContext context, string node, NodeCertificate certificate)
     {
+        var (file, expiresAt, renewalDays) = certificate;
+        var days = (expiresAt - Time.GetUtcNow()).TotalDays;
+
         // A certificate that Proxmox renews needs attention only when the renewal is overdue.
-        var first = certificates
-            .Where(c =>
-                c.RenewalDays is not { } renewal
-                || (c.ExpiresAt - Time.GetUtcNow()).TotalDays < renewal - RenewalGraceDays
-            )
-            .MinBy(c => c.ExpiresAt);
-        if (first is not var (file, expiresAt, renewalDays))
+        if (days >= renewalDays - RenewalGraceDays)
         {
             return [];
         }
 
-        var days = (expiresAt - Time.GetUtcNow()).TotalDays;
         var threshold = context.Settings.GetThreshold(Measure.Certificate, context.Cluster.Key, ResourceRef.Node(node));
         return
             ThresholdState
@@ -77,6 +69,7 @@ internal sealed class CertificateCheck(HealthDataReader healthData, TimeProvider
                     ]
                 )
                 {
+                    Item = file,
                     HasVolatileSummary = true,
                     // Of a node's own certificates, Proxmox renews only those from ACME.
                     Facts = AlertFacts.Write(

@@ -14,28 +14,21 @@ internal sealed class NodeServiceCheck(HealthDataReader healthData, TimeProvider
         CancellationToken cancellationToken
     ) =>
         await healthData.GetServicesAsync(context.Cluster, node, cancellationToken) is { } services
-            ? CreateConditions(node, services)
+            ? [.. services.Where(service => service.HasProblem).Select(service => CreateCondition(node, service.Name))]
             : null;
 
-    private static List<AlertCondition> CreateConditions(string node, IReadOnlyList<ComponentHealth> services)
-    {
-        var failed = services.Where(s => s.HasProblem).Select(s => s.Name).ToList();
-        return failed.Count == 0
-            ? []
-            :
-            [
-                new(
-                    AlertKinds.ServiceFailed,
-                    ResourceRef.Node(node),
-                    node,
-                    node,
-                    AlertSeverity.Warning,
-                    $"{string.Join(", ", failed)} failed on {node}.",
-                    [.. failed.Select(f => Evidence.ForMismatch(f, "failed", "active"))]
-                )
-                {
-                    Facts = AlertFacts.Write(new ItemFacts(failed.ConvertAll(name => new AlertItem(name)))),
-                },
-            ];
-    }
+    private static AlertCondition CreateCondition(string node, string service) =>
+        new(
+            AlertKinds.ServiceFailed,
+            ResourceRef.Node(node),
+            node,
+            node,
+            AlertSeverity.Warning,
+            FailingItems.Summarize(AlertKinds.ServiceFailed, [service], node),
+            [Evidence.ForMismatch(service, "failed", "active")]
+        )
+        {
+            Item = service,
+            Facts = AlertFacts.Write(new ItemFacts([new(service)])),
+        };
 }

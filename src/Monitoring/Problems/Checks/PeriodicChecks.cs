@@ -34,7 +34,7 @@ internal sealed class PeriodicChecks
     public IReadOnlySet<string> Kinds { get; }
 
     public IReadOnlyList<AlertCondition> Conditions =>
-        [.. _entries.SelectMany(entry => entry.Conditions).DistinctBy(condition => condition.Key)];
+        [.. _entries.SelectMany(entry => entry.Conditions).DistinctBy(condition => condition.Identity)];
 
     /// <summary>Returns the interval of the tier that runs a check with the given interval.</summary>
     public static TimeSpan GetPassInterval(TimeSpan interval) =>

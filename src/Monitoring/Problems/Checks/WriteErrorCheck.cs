@@ -1,5 +1,4 @@
 using Jarvis.Integrations.Clusters;
-using Jarvis.Platform.Core;
 
 namespace Jarvis.Monitoring.Problems;
 
@@ -102,10 +101,12 @@ internal sealed class WriteErrorCheck(ClusterReaders readers, AlertStore alerts,
             return [];
         }
 
-        var names = NameList.Format(guests.ConvertAll(guest => guest.DisplayName), MaxNames);
+        var names = LiveText.FormatList(guests.ConvertAll(guest => guest.LiveName), MaxNames);
         var summary = isFull
-            ? $"Writes of {names} can fail, because the thin pool of {storage.Id} is full."
-            : $"{storage.Id} has space again, but {names} ran while it was full, and can have a read-only or damaged file system.";
+            ? LiveText.Create($"Writes of {names} can fail, because the thin pool of {storage.Id} is full.")
+            : LiveText.Create(
+                $"{storage.Id} has space again, but {names} ran while it was full, and can have a read-only or damaged file system."
+            );
         var parent = new AlertCondition(
             AlertKinds.WriteErrors,
             storage.Ref,
@@ -127,7 +128,7 @@ internal sealed class WriteErrorCheck(ClusterReaders readers, AlertStore alerts,
                 guest.Node,
                 guest.DisplayName,
                 AlertSeverity.Warning,
-                $"{guest.DisplayName} ran while the thin pool of {storage.Id} was full, and can have a read-only or damaged file system.",
+                $"{guest.LiveName} ran while the thin pool of {storage.Id} was full, and can have a read-only or damaged file system.",
                 []
             )
             {

@@ -1,5 +1,3 @@
-using Jarvis.Platform.Core;
-
 namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Names the guests of an outage in its evidence, because their own alerts get no notification.</summary>
@@ -17,12 +15,12 @@ internal static class AffectedGuests
             // Without quorum, the alerts of all nodes are grouped under the quorum alert.
             var outage = conditions[i];
             var guests = outage.Kind is AlertKinds.QuorumLost ? unreachable : byParent[outage.Key];
-            var names = guests.Select(guest => guest.Name).ToList();
+            var names = guests.Select(guest => guest.GetLiveName()).ToList();
             if (names.Count > 0)
             {
                 conditions[i] = outage with
                 {
-                    Evidence = [.. outage.Evidence, new("affected guests", NameList.Format(names, MaxNames))],
+                    Evidence = [.. outage.Evidence, new("affected guests", LiveText.FormatList(names, MaxNames))],
                 };
             }
         }

@@ -16,6 +16,7 @@ internal enum MeasuredItem
 
 /// <summary>
 /// A problem found by one evaluation. The same condition in consecutive evaluations maps to one <see cref="Alert"/>.
+/// Write a guest in its text as <c>{guest.LiveName}</c>.
 /// </summary>
 internal sealed record AlertCondition(
     string Kind,
@@ -23,10 +24,18 @@ internal sealed record AlertCondition(
     string? Node,
     string Name,
     AlertSeverity Severity,
-    string Summary,
+    LiveText LiveSummary,
     IReadOnlyList<Evidence> Evidence
 )
 {
+    public string Summary => LiveSummary.Text;
+
+    /// <summary>
+    /// Identifies the failing part of the target, which then has its own alert, fix and recovery. It is stored, so it must
+    /// outlast a rename.
+    /// </summary>
+    public string? Item { get; init; }
+
     /// <summary>The key of the condition that causes this one.</summary>
     public (string Kind, string Target)? Parent { get; init; }
 
@@ -55,14 +64,31 @@ internal sealed record AlertCondition(
 
     public (string Kind, string Target) Key => (Kind, Target);
 
+    public AlertIdentity Identity => new(Kind, Target, Item);
+
     public ResourceRef Resource => ResourceRef.Parse(Target);
+
+    /// <summary>The name, for the text of a condition that has this one as a child.</summary>
+    public LiveText GetLiveName() => LiveText.ForTarget(Target, Name);
+
+    /// <summary>The fix of a known error. A check passes it in its facts, and an alert stores it beside them.</summary>
+    public ProposedCall? Offer
+    {
+        get =>
+            GetFacts<KnownErrorFacts>()?.Offer is { Description: not null } offer
+                ? new(offer.Tool, offer.Arguments, LiveText.Import(offer.Description, LiveSummary))
+                : field;
+        init;
+    }
 
     /// <summary>Returns the condition that keeps an alert as it is.</summary>
     public static AlertCondition From(Alert alert) =>
-        new(alert.Kind, alert.Target, alert.Node, alert.Name, alert.Severity, alert.Summary, alert.Evidence)
+        new(alert.Kind, alert.Target, alert.Node, alert.Name, alert.Severity, alert.LiveSummary, alert.Evidence)
         {
+            Item = alert.Item,
             CauseKeys = alert.CauseKeys,
             Facts = alert.Facts,
+            Offer = alert.Offer,
         };
 
     public bool AddsCauseTo(Alert alert)

@@ -42,9 +42,6 @@ internal abstract class AlertWorker(AlertWorkerServices services, string job) : 
     protected virtual Task<bool> IsMonitoredAsync(Alert alert, CancellationToken cancellationToken) =>
         Task.FromResult(true);
 
-    /// <summary>Runs after a cluster's alerts have been matched to an evaluation.</summary>
-    protected virtual Task OnReconciledAsync(string cluster, CancellationToken cancellationToken) => Task.CompletedTask;
-
     /// <summary>Override this to refresh the feature's data before <see cref="UpdateAlertsAsync"/>.</summary>
     protected override Task TickAsync(CancellationToken cancellationToken) => UpdateAlertsAsync(cancellationToken);
 
@@ -63,8 +60,8 @@ internal abstract class AlertWorker(AlertWorkerServices services, string job) : 
         var active = services.Alerts.Active.Where(alert => alert.Cluster == cluster).ToList();
         if (await EvaluateAsync(cluster, active, cancellationToken) is { } conditions)
         {
-            var current = conditions.Select(condition => condition.Key).ToHashSet();
-            foreach (var ended in active.Where(a => Kinds.Contains(a.Kind) && !current.Contains((a.Kind, a.Target))))
+            var current = conditions.Select(condition => condition.Identity).ToHashSet();
+            foreach (var ended in active.Where(a => Kinds.Contains(a.Kind) && !current.Contains(a.Identity)))
             {
                 if (!await IsMonitoredAsync(ended, cancellationToken))
                 {
@@ -73,7 +70,6 @@ internal abstract class AlertWorker(AlertWorkerServices services, string job) : 
             }
 
             await services.Reconciler.ReconcileAsync(cluster, Kinds, conditions, cancellationToken);
-            await OnReconciledAsync(cluster, cancellationToken);
         }
     }
 }

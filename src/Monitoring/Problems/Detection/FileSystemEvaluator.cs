@@ -125,7 +125,7 @@ internal sealed class FileSystemEvaluator
             guest.Node,
             guest.DisplayName,
             worst.Severity,
-            $"{subject} of {guest.DisplayName} is {worst.Usage} full.{others}",
+            $"{subject} of {guest.LiveName} is {worst.Usage} full.{others}",
             [.. breaches.SelectMany(breach => CreateEvidence(guest, breach)).Distinct()]
         )
         {

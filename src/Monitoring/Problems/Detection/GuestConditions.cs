@@ -45,7 +45,7 @@ internal static class GuestConditions
             return null;
         }
 
-        var name = guest.DisplayName;
+        var name = guest.LiveName;
         if (detector.MissedPolls >= MissedPollsBeforeAlert)
         {
             return CreateCondition(
@@ -105,8 +105,8 @@ internal static class GuestConditions
                 AlertKinds.GuestCrashed,
                 isConfirmed ? AlertSeverity.Critical : AlertSeverity.Warning,
                 detector.InterruptedBy is { } interruption && !crashedDuringTask
-                    ? $"{name} did not restart after {interruption}."
-                    : $"{name} stopped unexpectedly.",
+                    ? LiveText.Create($"{name} did not restart after {interruption}.")
+                    : LiveText.Create($"{name} stopped unexpectedly."),
                 GetStopEvidence(detector),
                 GetStopFacts(detector)
             );
@@ -129,10 +129,10 @@ internal static class GuestConditions
         AlertCondition CreateCondition(
             string kind,
             AlertSeverity severity,
-            string summary,
+            LiveText summary,
             IReadOnlyList<Evidence> evidence,
             JsonElement? facts = null
-        ) => new(kind, guest.Ref, guest.Node, name, severity, summary, evidence) { Facts = facts };
+        ) => new(kind, guest.Ref, guest.Node, guest.DisplayName, severity, summary, evidence) { Facts = facts };
     }
 
     private static string GetHaltKind(string? halt) =>

@@ -48,6 +48,7 @@ internal sealed partial class StatusEvaluator(
                 result.Conditions,
                 cancellationToken
             );
+            await alertReconciler.CloseUnlistedGuestsAsync(state.Cluster, cancellationToken);
             if (result.LastKnown is { } lastKnown)
             {
                 await lastKnownStates.SaveAsync(state.Cluster, lastKnown, cancellationToken);
@@ -59,6 +60,8 @@ internal sealed partial class StatusEvaluator(
                 checkTracker.Record(state.Cluster, CheckTier.Status);
             }
         }
+
+        await alerts.Entries.PublishRenamesAsync(cancellationToken);
     }
 
     /// <summary>Logs the start and the end of an outage of the stores.</summary>

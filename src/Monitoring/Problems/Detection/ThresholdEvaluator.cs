@@ -27,7 +27,8 @@ internal sealed class ThresholdEvaluator(
     private static readonly TimeSpan StaleLockAge = TimeSpan.FromMinutes(10);
     private readonly Dictionary<(string Measure, string Target), ThresholdState> _states = [];
     private readonly Dictionary<(string Kind, string Target), AlertSeverity> _restoredSeverities = active
-        .Where(a => a.Cluster == cluster && !(a.Kind is AlertKinds.Disk && a.Resource.Vmid is not null))
+        .Where(a => a.Cluster == cluster && a.Item is null)
+        .Where(a => !(a.Kind is AlertKinds.Disk && a.Resource.Vmid is not null))
         .ToDictionary(a => (a.Kind, a.Target), a => a.Severity);
     private readonly Dictionary<string, Queue<(TimeSpan At, double Cpu)>> _cpuSamples = new(StringComparer.Ordinal);
 
@@ -117,7 +118,7 @@ internal sealed class ThresholdEvaluator(
             $"The CPU temperature on {node.Name} is {v}."
         );
 
-        void Check(Measure measure, double? value, string label, Func<string, string> formatSummary)
+        void Check(Measure measure, double? value, string label, Func<string, LiveText> formatSummary)
         {
             if (value is { } known)
             {
@@ -207,7 +208,7 @@ internal sealed class ThresholdEvaluator(
                     resource,
                     memory,
                     "memory used",
-                    v => $"Memory usage of {resource.DisplayName} is {v}.",
+                    v => $"Memory usage of {guest.LiveName} is {v}.",
                     settings,
                     context,
                     conditions
@@ -241,7 +242,7 @@ internal sealed class ThresholdEvaluator(
                     guest.Node,
                     resource.DisplayName,
                     AlertSeverity.Critical,
-                    $"{resource.DisplayName} is in the HA error state. HA has stopped trying to start it.",
+                    $"{guest.LiveName} is in the HA error state. HA has stopped trying to start it.",
                     [Evidence.ForState("error", "started")]
                 )
             );
@@ -279,7 +280,7 @@ internal sealed class ThresholdEvaluator(
                     guest.Node,
                     resource.DisplayName,
                     AlertSeverity.Warning,
-                    $"{resource.DisplayName} is locked ({guest.Lock}), but no task is running on it.",
+                    $"{guest.LiveName} is locked ({guest.Lock}), but no task is running on it.",
                     [new("lock", guest.Lock), new("without a task for", "10 minutes", "10 minutes")]
                 )
             );
@@ -470,7 +471,7 @@ internal sealed class ThresholdEvaluator(
         Target resource,
         double value,
         string label,
-        Func<string, string> formatSummary,
+        Func<string, LiveText> formatSummary,
         MonitorSettings settings,
         EvaluationContext context,
         List<AlertCondition> conditions,

@@ -66,7 +66,7 @@ internal sealed class FixProposalService(
             return new ApiError(StatusCodes.Status409Conflict, outcome.Verdict.Name, outcome.Verdict.Why);
         }
 
-        call = call with { Description = plannedCall.Describe(approval.Plan) };
+        call = call with { LiveDescription = plannedCall.Describe(approval.Plan) };
         await incidents.ChangeAsync(
             incident.Id,
             "incident.changed",

@@ -196,6 +196,7 @@ internal static class Guardrails
     private static IEnumerable<RemediationAttempt> GetAttempts(GuardrailContext context) =>
         context
             .RecentIncidents.Where(i => i.Id != context.Incident.Id && i.Target == context.Incident.Target)
+            .Where(i => !i.IsOfEarlierGuest && (i.Item == context.Incident.Item || !context.Runbook.FixesOneItem))
             .Append(context.Incident)
             .SelectMany(i => i.Attempts.Where(a => a.Runbook == context.Runbook.Name).Chunk(context.Runbook.StepCount))
             .Select(steps => steps[^1]);

@@ -51,31 +51,6 @@ internal sealed class RemediationEngine(
             return await HandleApprovalAsync(incident, cancellationToken);
         }
 
-        // A guest has one alert for all its failing checks, so a check with a runbook can join an escalated incident.
-        if (
-            incident is { Kind: AlertKinds.ServiceDown, IsEscalatedWithoutFix: true }
-            && runbookResolver.CreateContext(incident, alert) is { } current
-            && runbookResolver.FindRunbook(current) is CustomRunbook { Definition.Trigger.Check: { } check }
-        )
-        {
-            return await incidents.ChangeAsync(
-                incident.Id,
-                "incident.changed",
-                $"{incident.Name}: a runbook applies to the failing check {check}.",
-                i =>
-                    i.State is IncidentState.Escalated
-                        ? i with
-                        {
-                            State = IncidentState.Diagnosing,
-                            Blocked = null,
-                            BlockedParts = null,
-                        }
-                        : null,
-                null,
-                cancellationToken
-            );
-        }
-
         // Right after startup the cluster state is unknown, so no decision can be based on it.
         if (
             incident.State is IncidentState.Escalated
@@ -242,19 +217,28 @@ internal sealed class RemediationEngine(
                 {
                     State = IncidentState.Diagnosing,
                     Evidence = evidence,
-                    CauseKeys = alert.CauseKeys,
                     HadGuestAgent = evidenceCollector.GetAgentResponseTime(incident.Cluster, context) is not null,
                 },
             null,
             cancellationToken
         );
-        if (updated is not null && !alert.IsPartOfMassCrash)
+        if (updated is not null && !alert.IsPartOfMassCrash && !HasFailedWithAnother(updated))
         {
             investigator.Enqueue(updated);
         }
 
         return updated;
     }
+
+    /// <summary>Checks or apps of one guest that fail together have one cause, so only the first is investigated.</summary>
+    private bool HasFailedWithAnother(Incident incident) =>
+        incidents.Open.Any(other =>
+            other.State is not IncidentState.Open
+            && other.Kind == incident.Kind
+            && other.Item != incident.Item
+            && ProblemLinker.HaveSameSubject(other, incident)
+            && (other.OpenedAt - incident.OpenedAt).Duration() < RecheckInterval
+        );
 
     /// <summary>Plans the fix, and checks it against the guardrails and the safety gate.</summary>
     private async Task<Incident?> EvaluateRemediationAsync(
@@ -360,7 +344,7 @@ internal sealed class RemediationEngine(
         }
 
         _refusalDelays.TryRemove(incident.Id, out _);
-        call = call with { Description = plannedCall.Describe(preview.Plan) };
+        call = call with { LiveDescription = plannedCall.Describe(preview.Plan) };
         previews.Save(incident.Id, preview, call.Description, caller);
         return verdict.Allows && level >= AutonomyLevel.Act
             ? await RunFixAsync(incident, runbook, caller, call, plannedCall, cancellationToken)

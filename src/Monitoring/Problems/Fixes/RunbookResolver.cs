@@ -130,7 +130,7 @@ internal sealed class RunbookResolver(
             }
             : null;
 
-    public bool HasRunbook(Alert alert) => CreateContext(alert) is { } context && FindRunbook(context) is not null;
+    public Runbook? FindRunbook(Alert alert) => CreateContext(alert) is { } context ? FindRunbook(context) : null;
 
     /// <summary>
     /// Whether an alert needs an incident: it is critical, or a runbook handles it as a warning. A mass crash has no
@@ -138,7 +138,7 @@ internal sealed class RunbookResolver(
     /// </summary>
     public bool NeedsIncident(Alert alert) =>
         alert is { Severity: AlertSeverity.Critical, Kind: not AlertKinds.MassCrash }
-        || CreateContext(alert) is { } context && FindRunbook(context) is { HandlesWarnings: true };
+        || FindRunbook(alert) is { HandlesWarnings: true };
 
     /// <summary>Returns the first proven crash among the alerts of one cluster that a runbook may fix without approval.</summary>
     /// <exception cref="DbException">The autonomy rules cannot be read.</exception>

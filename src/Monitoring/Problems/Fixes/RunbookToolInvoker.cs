@@ -159,7 +159,7 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
         new(
             runbook.Tool,
             (runbook.ToolTakesCluster ? WithCluster(plan.Arguments, cluster) : plan.Arguments).ToJsonString(),
-            plan.Description
+            plan.LiveDescription
         );
 
     // Names and IDs are unique only within a cluster.

@@ -1,13 +1,14 @@
 using System.Text.Json.Serialization;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Events;
 
 namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
-/// The diagnosis and remediation of a problem. It names its subject, because it outlasts its alerts. The alerts hold the
-/// acknowledgement, the silence and their own evidence.
+/// The diagnosis and fix of a problem, for one failing thing. It shows the kind, target, name and summary of its alert,
+/// and keeps the last ones when that alert has ended.
 /// </summary>
-public sealed record Incident : IProjectedEntry<Incident>
+public sealed record Incident : IProjectedEntry<Incident>, IProblemSubject
 {
     /// <summary>
     /// A unique ID of 1 to 64 characters that is never reused. It is the <c>correlation</c> of all the incident's
@@ -21,9 +22,19 @@ public sealed record Incident : IProjectedEntry<Incident>
     public required string Cluster { get; init; }
     public required string Target { get; init; }
     public string? Node { get; init; }
+
+    /// <inheritdoc cref="Alert.Item"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Item { get; init; }
     public required string Name { get; init; }
+
+    /// <summary>The highest severity that its alert has had.</summary>
     public required AlertSeverity Severity { get; init; }
     public required string Summary { get; init; }
+
+    /// <summary>Where its texts refer to guests. For the monitor's own use.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IncidentMentions? Mentions { get; init; }
 
     /// <summary>The ID of the primary alert, followed by those of related alerts.</summary>
     public required IReadOnlyList<string> Alerts { get; init; }
@@ -47,10 +58,6 @@ public sealed record Incident : IProjectedEntry<Incident>
 
     /// <summary>The facts that the diagnosis and the runbook added to the evidence of the primary alert.</summary>
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
-
-    /// <summary>The cause keys that the alert had when the evidence was collected.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyList<string>? CauseKeys { get; init; }
 
     /// <summary>Whether the guest agent responded before the problem. Null before the diagnosis.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -100,6 +107,21 @@ public sealed record Incident : IProjectedEntry<Incident>
     [JsonIgnore]
     public bool IsOpen => ResolvedAt is null;
 
+    internal LiveText LiveSummary
+    {
+        get => new(Summary, Mentions?.Summary);
+        init
+        {
+            Summary = value.Text;
+            Mentions = value.Mentions is null ? null : (Mentions ?? new()) with { Summary = value.Mentions };
+        }
+    }
+
+    /// <inheritdoc cref="IProblemSubject.IsOfEarlierGuest"/>
+    internal bool IsOfEarlierGuest { get; init; }
+
+    bool IProblemSubject.IsOfEarlierGuest => IsOfEarlierGuest;
+
     /// <summary>Whether a fix changed something and ran to its end, and the target then recovered.</summary>
     internal bool IsFixed =>
         State is IncidentState.Resolved
@@ -128,7 +150,6 @@ public sealed record Incident : IProjectedEntry<Incident>
         this with
         {
             Evidence = [],
-            CauseKeys = null,
             LikelyCause = null,
             NextStep = null,
             ModelCause = null,
@@ -158,11 +179,6 @@ public sealed record Incident : IProjectedEntry<Incident>
             return this with { LikelyCause = null, NextStep = null, ModelCause = null, BlockedParts = null };
         }
 
-        if (CauseKeys is not null)
-        {
-            return this with { CauseKeys = null };
-        }
-
         if (Alerts.Count > 1)
         {
             return this with { Alerts = [.. Alerts.Take((Alerts.Count + 1) / 2)] };
@@ -172,6 +188,18 @@ public sealed record Incident : IProjectedEntry<Incident>
     }
 
     DateTimeOffset IProjectedEntry<Incident>.GetOpenedAt() => OpenedAt;
+
+    Incident IProjectedEntry<Incident>.Render(GuestResolver guests)
+    {
+        var vmid = ResourceRef.Parse(Target).Vmid;
+        return IncidentMentions.Map(this, text => text.Render(guests)) with
+        {
+            Name = guests.RenderName(Target, Name),
+            Node = IsOpen ? guests.Find(vmid)?.Node ?? Node : Node,
+            Evidence = Evidence.Render(item => item.Render(guests)),
+            IsOfEarlierGuest = !IsOpen && guests.IsReplaced(vmid),
+        };
+    }
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<IncidentState>))]
@@ -198,9 +226,6 @@ public enum EscalationReason
     /// <summary>Automatic fixes were stopped, for example by a guardrail or after a failed attempt.</summary>
     Stopped,
 }
-
-/// <summary>A tool call with its JSON arguments and a description in the imperative.</summary>
-public sealed record ProposedCall(string Tool, string Arguments, string Description);
 
 /// <summary>One run of a runbook for an incident. The audit ID identifies the tool call and its result.</summary>
 public sealed record RemediationAttempt(DateTimeOffset At, string Runbook, string? AuditId, string? Outcome)

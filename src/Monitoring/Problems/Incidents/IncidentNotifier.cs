@@ -37,6 +37,12 @@ internal sealed class IncidentNotifier(AlertStore alerts, IncidentStore incident
     /// <param name="alert">The primary alert, or null if it has expired.</param>
     internal static Notification Create(EventRow row, Incident incident, Alert? alert)
     {
+        // An event is published before the store has its change.
+        if (alert is not null && row.Event.Type is "alert.changed")
+        {
+            incident = IncidentSubjects.Apply(incident, alert);
+        }
+
         var evidence = incident.GetAllEvidence(alert);
         // The message of a mass crash covers its guests, unless the fix of one has failed.
         var isCovered =
@@ -53,7 +59,7 @@ internal sealed class IncidentNotifier(AlertStore alerts, IncidentStore incident
             Part = incident.Alerts[0],
             HasDetailsPage = true,
             Rank = ProblemKind.Get(incident.Kind).Rank,
-            Title = HasFurtherCause(alert, incident) ? alert!.Summary : incident.Summary,
+            Title = incident.Summary,
             Incident = true,
             Text = Describe(row.Event, incident, evidence),
             IsResolved = row.Event.Type is "incident.resolved",
@@ -78,10 +84,6 @@ internal sealed class IncidentNotifier(AlertStore alerts, IncidentStore incident
             }
             : notification;
     }
-
-    /// <summary>The incident's summary names only the causes that it was opened for.</summary>
-    private static bool HasFurtherCause(Alert? alert, Incident incident) =>
-        incident is { IsOpen: true, CauseKeys: { } known } && alert?.CauseKeys?.Except(known).Any() is true;
 
     private static string Describe(NewEvent step, Incident incident, IReadOnlyList<Evidence> evidence)
     {
@@ -123,7 +125,7 @@ internal sealed class IncidentNotifier(AlertStore alerts, IncidentStore incident
         var reason = incident.DescribeBlocked(_ => hasAdviceLine) ?? "";
 
         // The cause and the evidence have their own lines, and the updated message must still say why no fix is running.
-        if (step is { Type: "incident.investigated" } or { Type: "alert.changed", Actor: null })
+        if (step is { Type: "incident.investigated" or "incident.refreshed" } or { Type: "alert.changed", Actor: null })
         {
             return incident.State is IncidentState.Proposed ? "" : reason;
         }

@@ -47,6 +47,12 @@ internal sealed partial class IncidentReconciler(
             await runbookResolver.RefreshAsync(cancellationToken);
         }
 
+        // The plans of proposed fixes name their guests too.
+        if (await incidents.Entries.PublishRenamesAsync(cancellationToken))
+        {
+            remediation.RecheckAll();
+        }
+
         await OpenIncidentsAsync(alerts.Active, cancellationToken);
         foreach (var massCrash in alerts.Active.Where(alert => alert.Kind is AlertKinds.MassCrash))
         {
@@ -68,13 +74,7 @@ internal sealed partial class IncidentReconciler(
                 continue;
             }
 
-            if (
-                (
-                    open.FirstOrDefault(i => alert.Cause is { } cause && i.Alerts.Contains(cause))
-                    ?? open.FirstOrDefault(i => IsSameCrash(i, alert) || IsSameService(i, alert))
-                ) is
-                { } existing
-            )
+            if (FindCoveringIncident(alert, open) is { } existing)
             {
                 // A large node has many dependent alerts. They clear with it whether or not they are listed.
                 if (alert.Cause is not null && existing.Alerts.Count >= MaxAlertsPerIncident)
@@ -86,13 +86,7 @@ internal sealed partial class IncidentReconciler(
                     existing.Id,
                     "incident.changed",
                     IncidentSummaries.About(existing.Name, alert.Summary),
-                    i =>
-                        i with
-                        {
-                            Alerts = [.. i.Alerts, alert.Id],
-                            Kind = alert.Kind is AlertKinds.GuestFlapping ? alert.Kind : i.Kind,
-                            Summary = alert.Kind is AlertKinds.GuestFlapping ? alert.Summary : i.Summary,
-                        },
+                    i => i with { Alerts = [.. i.Alerts, alert.Id] },
                     null,
                     cancellationToken
                 );
@@ -146,9 +140,11 @@ internal sealed partial class IncidentReconciler(
                 Cluster = alert.Cluster,
                 Target = alert.Target,
                 Node = alert.Node,
+                Item = alert.Item,
                 Name = alert.Name,
                 Severity = alert.Severity,
                 Summary = alert.Summary,
+                LiveSummary = alert.LiveSummary,
                 Alerts = [alert.Id],
                 OpenedAt = time.GetUtcNow(),
                 ProblemId = problemId,
@@ -156,22 +152,33 @@ internal sealed partial class IncidentReconciler(
             cancellationToken
         );
 
-    /// <summary>Repeated crashes of one guest belong to one incident.</summary>
-    private static bool IsSameCrash(Incident incident, Alert alert) =>
-        incident.Cluster == alert.Cluster
-        && incident.Target == alert.Target
-        && AlertKinds.IsCrash(incident.Kind)
-        && AlertKinds.IsCrash(alert.Kind);
+    /// <summary>Returns the incident of the alert's problem whose fix also serves the alert. Otherwise it needs its own.</summary>
+    private Incident? FindCoveringIncident(Alert alert, IReadOnlyList<Incident> open) =>
+        open.FirstOrDefault(incident => alert.Cause is { } cause && incident.Alerts.Contains(cause))
+        ?? open.FirstOrDefault(incident =>
+            ProblemLinker.HaveSameSubject(incident, alert) && SharesFix(incident, alert)
+        );
 
-    /// <summary>An app and a service check of one guest share an incident, unless the later alert has a fix of its own.</summary>
-    private bool IsSameService(Incident incident, Alert alert) =>
-        incident.Cluster == alert.Cluster
-        && incident.Target == alert.Target
-        && (
-            AlertKinds.IsApp(incident.Kind) && alert.Kind is AlertKinds.ServiceDown
-            || AlertKinds.IsApp(alert.Kind) && incident.Kind is AlertKinds.ServiceDown
-        )
-        && !runbookResolver.HasRunbook(alert);
+    private bool SharesFix(Incident incident, Alert alert)
+    {
+        if (AlertKinds.IsCrash(alert.Kind))
+        {
+            return true;
+        }
+
+        // A failing check and a broken app are usually one fault, seen from outside and from inside.
+        if ((incident.Kind is AlertKinds.ServiceDown) != (alert.Kind is AlertKinds.ServiceDown))
+        {
+            return runbookResolver.FindRunbook(alert) is null;
+        }
+
+        // A runbook that restarts the whole guest must not run once for each check.
+        return alert.Item is not null
+            && incident.State is not IncidentState.Escalated
+            && alerts.FindActive(incident.Alerts[0]) is { } primary
+            && runbookResolver.FindRunbook(alert) is { FixesOneItem: false } runbook
+            && runbookResolver.FindRunbook(primary)?.Name == runbook.Name;
+    }
 
     private async Task ProcessAsync(IReadOnlyList<Incident> clusterIncidents, CancellationToken cancellationToken)
     {
@@ -249,14 +256,14 @@ internal sealed partial class IncidentReconciler(
         {
             return await remediation.IsAwaitingReadinessAsync(incident, cancellationToken)
                 ? null
-                : await ResolveAsync(incident, DescribeRecovery(incident), [], null, cancellationToken);
+                : await ResolveAsync(incident, DescribeRecovery(incident, active), [], null, cancellationToken);
         }
 
         // A guest that crashes again before its fix is verified has a new alert.
         if (
             (
                 remaining.Find(a => a.Id == incident.Alerts[0])
-                ?? remaining.Find(a => a.Kind is AlertKinds.GuestCrashed && IsSameCrash(incident, a))
+                ?? remaining.Find(a => a.Kind is AlertKinds.GuestCrashed && ProblemLinker.HaveSameSubject(incident, a))
             ) is
             { } primary
         )
@@ -267,7 +274,7 @@ internal sealed partial class IncidentReconciler(
                     incident.Id,
                     "incident.changed",
                     primary.Summary,
-                    i => i with { Severity = primary.Severity, Summary = primary.Summary },
+                    i => i with { Severity = primary.Severity },
                     null,
                     cancellationToken
                 )
@@ -321,9 +328,12 @@ internal sealed partial class IncidentReconciler(
     }
 
     /// <summary>An app may also have been stopped or removed, or have another problem now.</summary>
-    private static string DescribeRecovery(Incident incident) =>
+    private static string DescribeRecovery(Incident incident, IReadOnlyList<Alert> active) =>
         incident.Kind switch
         {
+            _ when active.Any(alert =>
+                    alert.Kind == incident.Kind && alert.Item != incident.Item && ProblemLinker.HaveSameSubject(incident, alert)
+                ) => "Partly recovered",
             AlertKinds.AppEngineDown => "Docker is no longer reported as down",
             AlertKinds.AppFailed => "Its apps are no longer reported as failed",
             AlertKinds.AppRestarting => "Its apps are no longer reported as restarting",

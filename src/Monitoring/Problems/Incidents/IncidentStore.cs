@@ -1,15 +1,23 @@
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 
 namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Stores open and resolved incidents.</summary>
-internal sealed class IncidentStore(AppDb db, EventLog events, RecordMigration migration, TimeProvider time)
-    : IDisposable
+internal sealed class IncidentStore(
+    AppDb db,
+    EventLog events,
+    RecordMigration migration,
+    AlertStore alerts,
+    LiveClusters clusters,
+    TimeProvider time
+) : IDisposable
 {
     public static Projection<Incident> Projection { get; } = new("incident", MonitoringJson.Default.Incident);
 
-    public EventSourcedStore<Incident> Entries { get; } = new(Projection, db, events, migration.RunAsync);
+    public EventSourcedStore<Incident> Entries { get; } =
+        new(Projection, db, events, migration.RunAsync, clusters, new IncidentSubjects(alerts));
 
     /// <summary>
     /// The unresolved incidents, oldest first. Also empty until the store has loaded: check <see cref="Error"/>.
@@ -49,9 +57,15 @@ internal sealed class IncidentStore(AppDb db, EventLog events, RecordMigration m
     ) =>
         Entries.ChangeAsync(
             id,
-            current => change(current) is { } updated ? (CreateEvent(type, updated, summary, actor), updated) : null,
+            current =>
+                change(current) is { } updated
+                    ? (CreateEvent(type, updated, summary, actor), Complete(current, updated))
+                    : null,
             cancellationToken
         );
+
+    private Incident Complete(Incident before, Incident after) =>
+        IncidentMentions.Update(before, new IncidentSubjects(alerts).Complete(after));
 
     private static NewEvent CreateEvent(string type, Incident incident, string summary, string? actor) =>
         new()

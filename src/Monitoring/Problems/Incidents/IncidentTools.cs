@@ -292,7 +292,7 @@ internal sealed class IncidentTools(
     private async Task<Alert?> FindSubjectAsync(string id, CancellationToken cancellationToken) =>
         alerts.FindActive(id)
         ?? (
-            problems.FindOpenGroup(id)?.OwnAlertIds.FirstOrDefault() is { } alertId
+            problems.FindOpen(id)?.OwnAlertIds.FirstOrDefault() is { } alertId
                 ? await alerts.FindAsync(alertId, cancellationToken)
                 : null
         );
@@ -325,7 +325,7 @@ internal sealed class IncidentTools(
             _ => row with
             {
                 Name = row.Target,
-                Summary = CreateTitle(row.Cluster, row.Kind, row.Target),
+                Summary = CreateTitle(row.Cluster, row.Kind, row.Target, row.RaisedAt),
                 Evidence = [],
             },
         };
@@ -336,7 +336,7 @@ internal sealed class IncidentTools(
         return row with
         {
             Name = isTrusted ? row.Name : row.Target,
-            Summary = isTrusted ? row.Summary : CreateTitle(row.Cluster, row.Kind, row.Target),
+            Summary = isTrusted ? row.Summary : CreateTitle(row.Cluster, row.Kind, row.Target, row.OpenedAt),
             Evidence = [],
             Tried = [],
             Proposal = null,
@@ -345,8 +345,12 @@ internal sealed class IncidentTools(
         };
     }
 
-    private string CreateTitle(string cluster, string kind, string target) =>
-        $"{ProblemTitles.Create(clusters.Find(cluster)?.Current, kind, target)}.";
+    private string CreateTitle(string cluster, string kind, string target, DateTimeOffset recordedAt)
+    {
+        var guests = new GuestResolver(clusters.Find(cluster), recordedAt);
+        var snapshot = guests.IsReplaced(ResourceRef.Parse(target).Vmid) ? null : guests.Cluster?.Current;
+        return $"{ProblemTitles.Create(snapshot, kind, target)}.";
+    }
 }
 
 /// <summary>An active alert. <c>Cause</c> is the alert that caused it.</summary>

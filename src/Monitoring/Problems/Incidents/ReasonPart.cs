@@ -10,6 +10,16 @@ public sealed record ReasonPart(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsAdvice = false
 )
 {
+    /// <summary>Where the text refers to guests. For the monitor's own use.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Mentions { get; init; }
+
+    internal LiveText LiveText
+    {
+        get => new(Text, Mentions);
+        init => (Text, Mentions) = (value.Text, value.Mentions);
+    }
+
     internal static ReasonPart Advice(string text) => new(text, IsAdvice: true);
 
     internal static string Join(IEnumerable<ReasonPart> parts) => string.Join(' ', parts.Select(part => part.Text));

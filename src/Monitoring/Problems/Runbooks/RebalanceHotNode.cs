@@ -119,7 +119,7 @@ internal sealed class RebalanceHotNode : Runbook
 
             return new RemediationPlan.Call(
                 arguments,
-                $"Migrate {guest.DisplayName}, which uses {Sizes.FormatGib(size)}, from {source.Name} to {target}"
+                $"Migrate {guest.LiveName}, which uses {Sizes.FormatGib(size)}, from {source.Name} to {target}"
             )
             {
                 Evidence =

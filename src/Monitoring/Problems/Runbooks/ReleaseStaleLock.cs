@@ -34,7 +34,7 @@ internal sealed class ReleaseStaleLock : Runbook
             context.Guest is { Missing: false, Lock: { } lockName } guest
                 ? new RemediationPlan.Call(
                     new() { ["guest"] = guest.Vmid },
-                    $"Remove the {lockName} lock from {guest.DisplayName}"
+                    $"Remove the {lockName} lock from {guest.LiveName}"
                 )
                 : new RemediationPlan.Blocked(
                     $"{context.Resource.DescribeCapitalized(context.Snapshot)} is not locked."

@@ -16,13 +16,16 @@ internal abstract record RemediationPlan
     public IReadOnlyList<ProposedCall> Alternatives { get; init; } = [];
 
     /// <param name="Arguments">The arguments of the runbook's tool, without the cluster.</param>
-    /// <param name="Description">The action in the imperative, without a final period: "Start web (100) on pve1".</param>
+    /// <param name="LiveDescription">The action in the imperative, without a final period: "Start web (100) on pve1".</param>
     /// <param name="ApprovalReason">
     /// The reason why approval is required at every autonomy level, or null if it is not.
     /// </param>
-    public sealed record Call(JsonObject Arguments, string Description, string? ApprovalReason = null) : RemediationPlan
+    public sealed record Call(JsonObject Arguments, LiveText LiveDescription, string? ApprovalReason = null)
+        : RemediationPlan
     {
         private const int MaxSummaryLength = 300;
+
+        public string Description => LiveDescription.Text;
 
         /// <summary>Such as "step 2 of 3 of NAME". Set by a runbook that cannot describe its call itself.</summary>
         public string? Position { get; init; }
@@ -31,11 +34,11 @@ internal abstract record RemediationPlan
         /// Returns the description, which is the tool's own sentence if there is a <see cref="Position"/>. Viewers read it,
         /// so it never comes from a plan that can quote free text, such as a command.
         /// </summary>
-        public string Describe(ShownPlan? plan) =>
+        public LiveText Describe(ShownPlan? plan) =>
             Position is null
             || plan is not { HasOwnSummary: true }
             || !ToolFacts.Get(plan.Tool).Has(ToolTraits.PublicPlan)
-                ? Description
+                ? LiveDescription
                 : $"{PlainText.Shown(plan.Summary.TrimEnd('.'), MaxSummaryLength)} ({Position})";
     }
 

@@ -50,7 +50,7 @@ internal abstract class RestartCrashedGuest(GuestType type) : Runbook
 
         return new RemediationPlan.Call(
             new() { ["guest"] = guest.Vmid },
-            $"Start {guest.DisplayName} on {guest.Node}",
+            $"Start {guest.LiveName} on {guest.LiveNode}",
             context.GetAlertFacts<GuestStopFacts>()?.ProofOfCrash is null
                 ? UnprovenStops.GetApprovalReason(guest)
                 : null

@@ -24,7 +24,7 @@ internal sealed class RestartCrashedVm(GuestAgentTracker agents) : RestartCrashe
         && await agents.GetStateAsync(context.Snapshot.View.Key, guest, cancellationToken)
             is GuestAgentState.NotResponding
                 or GuestAgentState.Unknown
-            ? $"{guest.Name} is running, but its guest agent no longer responds. "
+            ? $"{guest.DisplayName} is running, but its guest agent no longer responds. "
                 + $"The operating system may not have booted."
             : null;
 }

@@ -25,6 +25,8 @@ internal sealed class RestartFailedService : Runbook
 
     public override AutonomyLevel RequiredAutonomy => AutonomyLevel.Act;
 
+    public override bool FixesOneItem => true;
+
     public override TimeSpan CoolDown => TimeSpan.FromMinutes(5);
 
     public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromSeconds(30);
@@ -67,11 +69,15 @@ internal sealed class RestartFailedService : Runbook
             new() { ["node"] = context.TargetNode!.Name },
             cancellationToken
         );
-        return result.Value.ReadElement("items") is { } services
-            ? new(
-                value: [.. services.EnumerateArray().Where(HasFailed).Select(s => s.GetProperty("name").GetString()!)]
-            )
-            : new(error: result.Error ?? "The list was missing.");
+        if (result.Value.ReadElement("items") is not { } services)
+        {
+            return new(error: result.Error ?? "The list was missing.");
+        }
+
+        // A manual run has no alert, and takes any service.
+        var alerted = context.GetAlertFacts<ItemFacts>()?.Items;
+        var failed = services.EnumerateArray().Where(HasFailed).Select(s => s.GetProperty("name").GetString()!);
+        return new(value: [.. failed.Where(name => alerted?.Any(item => item.Name == name) is not false)]);
     }
 
     private static bool HasFailed(JsonElement service) =>

@@ -35,6 +35,9 @@ internal abstract class Runbook
     /// <summary>The minimum time between attempts on the same target. It doubles with each further attempt.</summary>
     public abstract TimeSpan CoolDown { get; }
 
+    /// <summary>Whether a run fixes only the <see cref="Alert.Item"/> of its alert. The guardrails then count per item.</summary>
+    public virtual bool FixesOneItem => false;
+
     /// <summary>Whether the incident is escalated after one unsuccessful attempt.</summary>
     public virtual bool IsSingleAttempt => false;
 

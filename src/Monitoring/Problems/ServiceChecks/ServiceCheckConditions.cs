@@ -3,7 +3,7 @@ using Jarvis.Platform.Core;
 
 namespace Jarvis.Monitoring.Problems;
 
-/// <summary>Derives the alert conditions of a guest from its checks. One alert of each kind lists all affected checks.</summary>
+/// <summary>Derives the alert conditions of a guest from its checks. Each check has its own alerts.</summary>
 [AlertKind(
     AlertKinds.ServiceDown,
     "has a failing service check",
@@ -19,9 +19,9 @@ internal static class ServiceCheckConditions
 
     private static readonly Rule[] Rules =
     [
-        new(AlertKinds.ServiceDown, AlertSeverity.Critical, "Service check failing", EvaluateFailures),
-        new(AlertKinds.ServiceUnknown, AlertSeverity.Warning, "Service check cannot run", EvaluateUnknowns),
-        new(AlertKinds.ServiceCertificate, AlertSeverity.Warning, "Certificate expired or expiring", EvaluateExpiry),
+        new(AlertKinds.ServiceDown, AlertSeverity.Critical, EvaluateFailures),
+        new(AlertKinds.ServiceUnknown, AlertSeverity.Warning, EvaluateUnknowns),
+        new(AlertKinds.ServiceCertificate, AlertSeverity.Warning, EvaluateExpiry),
     ];
 
     public static IReadOnlySet<string> Kinds { get; } = AlertCatalog.GetDeclaredKinds(typeof(ServiceCheckConditions));
@@ -54,71 +54,85 @@ internal static class ServiceCheckConditions
     {
         var isOff = IsStopped(guest) && !HasOwnOutage(guest, clusterAlerts);
         string target = guest.Ref;
+        var guestAlerts = clusterAlerts.Where(alert => alert.Target == target).ToList();
         foreach (var rule in Rules)
         {
-            var active = clusterAlerts.FirstOrDefault(a => a.Kind == rule.Kind && a.Target == target);
             var isGrouped = rule.Kind is not AlertKinds.ServiceCertificate;
             var outage = isGrouped && !isOff ? FindOutage(guest, clusterAlerts) : null;
             // An alert ends with the outage that caused it. Otherwise it would be notified while the guest boots.
             var outageEnded = isGrouped && outage is null;
-            var hasOwnCause = active is { Cause: null } or { IsNotChecked: true };
-            var held = outageEnded && !hasOwnCause ? null : active;
-            var listed = held?.GetFacts<ServiceCheckFacts>();
-            var problems = checks
-                .Select(check =>
-                    isOff || (outageEnded && check.State.IsFromOutage)
-                        ? FindListed(check, listed)
-                        : FindProblem(rule, check, listed, now)
-                )
-                .OfType<ServiceCheckProblem>()
-                .OrderBy(problem => problem.Name, StringComparer.Ordinal)
-                .ToList();
-            if (problems.Count == 0 || (active is null && isSuppressed))
+            foreach (var check in checks.OrderBy(check => check.Settings.Name, StringComparer.Ordinal))
             {
-                continue;
-            }
+                var active = guestAlerts.Find(alert => alert.Kind == rule.Kind && IsAbout(alert, check.Definition));
+                var hasOwnCause = active is { Cause: null } or { IsNotChecked: true };
+                var listed = outageEnded && !hasOwnCause ? null : FindListed(check, active);
+                var verdict = rule.Evaluate(check.Settings, check.State, now);
 
-            var isMeasured = checks.Any(check => rule.Evaluate(check.Settings, check.State, now).Problem is not null);
-            var name = guest.DisplayName;
-            var summary = $"{rule.Title} on {name}: {string.Join(", ", problems.Select(problem => problem.Name))}.";
-            var evidence = problems.ConvertAll(problem => new Evidence(
-                problem.Name,
-                problem.Problem,
-                At: problem.CheckedAt
-            ));
-            yield return new(rule.Kind, target, guest.Node, name, rule.Severity, summary, evidence)
-            {
-                Parent = outage is null ? null : (outage.Kind, outage.Target),
-                Measurement = (isOff || (outage is not null && hasOwnCause), isMeasured) switch
+                // Without a verdict, such as after a restart, a check keeps its alert.
+                var found = verdict switch
                 {
-                    (true, _) => MeasuredItem.Missing,
-                    (_, true) => MeasuredItem.Current,
-                    _ => MeasuredItem.Pending,
-                },
-                Facts = AlertFacts.Write(new ServiceCheckFacts(problems)),
-            };
+                    _ when isOff || (outageEnded && check.State.IsFromOutage) => listed,
+                    { Problem: { } message } => new(check.Settings.Name, message, check.State.CheckedAt),
+                    { IsHealthy: true } => null,
+                    _ => listed,
+                };
+                if (found is null || (active is null && isSuppressed))
+                {
+                    continue;
+                }
+
+                var isMissing = isOff || (outage is not null && hasOwnCause);
+                yield return CreateCondition(rule, guest, check, found, checks) with
+                {
+                    Parent = outage is null ? null : (outage.Kind, outage.Target),
+                    Measurement = (isMissing, verdict.Problem) switch
+                    {
+                        (true, _) => MeasuredItem.Missing,
+                        (_, not null) => MeasuredItem.Current,
+                        _ => MeasuredItem.Pending,
+                    },
+                };
+            }
         }
     }
 
-    // Without a verdict, such as after a restart, a check stays in the alert that already lists it.
-    private static ServiceCheckProblem? FindProblem(
+    public static bool IsAbout(Alert alert, ServiceCheck check) =>
+        alert.Item is null
+            ? alert.Resource.Vmid == check.Vmid && OldCombinedAlerts.Lists(alert, check.Settings.Name)
+            : alert.Item == check.Id;
+
+    private static AlertCondition CreateCondition(
         Rule rule,
+        GuestView guest,
         TrackedCheck check,
-        ServiceCheckFacts? listed,
-        DateTimeOffset now
+        ServiceCheckProblem problem,
+        IReadOnlyList<TrackedCheck> checks
     )
     {
-        var state = check.State;
-        return rule.Evaluate(check.Settings, state, now) switch
+        var name = check.Settings.Name;
+        // A name that another check has taken since is that check's.
+        var formerNames = check
+            .Definition.FormerNames?.Except(checks.Select(c => c.Settings.Name), StringComparer.OrdinalIgnoreCase)
+            .ToList();
+        return new(
+            rule.Kind,
+            guest.Ref,
+            guest.Node,
+            guest.DisplayName,
+            rule.Severity,
+            FailingItems.Summarize(rule.Kind, [name], guest.LiveName),
+            [new(name, problem.Problem, At: problem.CheckedAt)]
+        )
         {
-            { Problem: { } problem } => new(check.Settings.Name, problem, state.CheckedAt),
-            { IsHealthy: true } => null,
-            _ => FindListed(check, listed),
+            Item = check.Definition.Id,
+            Facts = AlertFacts.Write(new ServiceCheckFacts([problem with { Name = name, FormerNames = formerNames }])),
         };
     }
 
-    private static ServiceCheckProblem? FindListed(TrackedCheck check, ServiceCheckFacts? listed) =>
-        listed?.Checks.FirstOrDefault(entry => entry.Name == check.Settings.Name);
+    private static ServiceCheckProblem? FindListed(TrackedCheck check, Alert? alert) =>
+        alert
+            ?.GetFacts<ServiceCheckFacts>()
+            ?.Checks.FirstOrDefault(entry => alert.Item is not null || entry.Name == check.Settings.Name);
 
     private static Verdict EvaluateFailures(
         ServiceCheckSettings settings,
@@ -169,7 +183,6 @@ internal static class ServiceCheckConditions
     private sealed record Rule(
         string Kind,
         AlertSeverity Severity,
-        string Title,
         Func<ServiceCheckSettings, ServiceCheckState, DateTimeOffset, Verdict> Evaluate
     );
 }

@@ -87,14 +87,10 @@ internal sealed class ServiceCheckWorker(
             : await alerter.EvaluateAsync(state, checks, active, cancellationToken);
     }
 
-    protected override async Task<bool> IsMonitoredAsync(Alert alert, CancellationToken cancellationToken)
-    {
-        var listed = alert.GetFacts<ServiceCheckFacts>()?.Checks;
-        return (await ListEnabledAsync(alert.Cluster, cancellationToken)).Exists(check =>
-            check.Definition.Vmid == alert.Resource.Vmid
-            && listed?.Any(problem => problem.Name == check.Settings.Name) is not false
+    protected override async Task<bool> IsMonitoredAsync(Alert alert, CancellationToken cancellationToken) =>
+        (await ListEnabledAsync(alert.Cluster, cancellationToken)).Exists(check =>
+            ServiceCheckConditions.IsAbout(alert, check.Definition)
         );
-    }
 
     private async Task<List<TrackedCheck>> ListEnabledAsync(string cluster, CancellationToken cancellationToken) =>
         [

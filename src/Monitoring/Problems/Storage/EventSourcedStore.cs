@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using AmbientScope = Jarvis.Safety.AmbientScope;
@@ -13,23 +14,31 @@ namespace Jarvis.Monitoring.Problems;
 /// <param name="db">Holds the projected records for fast queries.</param>
 /// <param name="events">The event log, which is the source of truth.</param>
 /// <param name="migrate">Runs before the records are loaded. The store is unavailable until it has succeeded.</param>
+/// <param name="clusters">Supplies the current names of the guests that records refer to.</param>
+/// <param name="owner">Supplies the fields that belong to another record.</param>
 internal sealed class EventSourcedStore<T>(
     Projection<T> projection,
     AppDb db,
     EventLog events,
-    Func<CancellationToken, Task>? migrate = null
+    Func<CancellationToken, Task>? migrate = null,
+    LiveClusters? clusters = null,
+    IRecordOwner<T>? owner = null
 ) : IDisposable
     where T : class, IProjectedEntry<T>
 {
     private const int ScopedPageSize = 500;
     private static readonly TimeSpan MinLogSpan = TimeSpan.FromDays(7);
     private readonly SemaphoreSlim _lock = new(1, 1);
-    private volatile IReadOnlyList<T> _open = [];
+    private readonly OpenRecords<T> _open = new(clusters, owner);
     private volatile string? _loadError = "the stored records have not been loaded yet";
     private volatile bool _needsCatchUp = true;
 
     /// <summary>The open records, oldest first. Like every read, it is limited to the caller's scope.</summary>
-    public IReadOnlyList<T> Open => AmbientScope.Current is null ? _open : [.. _open.Select(Filter).OfType<T>()];
+    public IReadOnlyList<T> Open =>
+        AmbientScope.Current is null ? _open.Shown : [.. _open.Shown.Select(Filter).OfType<T>()];
+
+    /// <summary>The open records of every scope. Never return them to a caller.</summary>
+    public OpenRecords<T> Unfiltered => _open;
 
     /// <summary>The reason why the store is unavailable, or null if it is available.</summary>
     public string? Error =>
@@ -58,8 +67,21 @@ internal sealed class EventSourcedStore<T>(
     /// <param name="entry">The new record.</param>
     /// <param name="cancellationToken">Cancels waiting for the lock.</param>
     /// <exception cref="EventStoreUnavailableException">The event could not be stored, and nothing has changed.</exception>
-    public async Task<T> AddAsync(NewEvent newEvent, T entry, CancellationToken cancellationToken) =>
-        (await RunLockedAsync(() => WriteAsync(newEvent, entry), cancellationToken))!;
+    public Task<T> AddAsync(NewEvent newEvent, T entry, CancellationToken cancellationToken) =>
+        AddAsync(() => (newEvent, entry), cancellationToken);
+
+    /// <summary>Creates the event and the record under the store's lock.</summary>
+    /// <exception cref="EventStoreUnavailableException">The event could not be stored, and nothing has changed.</exception>
+    public async Task<T> AddAsync(Func<(NewEvent Event, T Entry)> create, CancellationToken cancellationToken)
+    {
+        return (await RunLockedAsync(WriteNewAsync, cancellationToken))!;
+
+        Task<T?> WriteNewAsync()
+        {
+            var (newEvent, entry) = create();
+            return WriteAsync(newEvent, entry);
+        }
+    }
 
     /// <param name="id">The ID of the record.</param>
     /// <param name="change">
@@ -75,7 +97,7 @@ internal sealed class EventSourcedStore<T>(
     ) =>
         RunLockedAsync(
             async () =>
-                _open.FirstOrDefault(e => e.Id == id) is { } current
+                _open.Shown.FirstOrDefault(e => e.Id == id) is { } current
                 && Filter(current) is not null
                 && change(current) is var (newEvent, updated)
                     ? Filter(await WriteAsync(newEvent, updated))
@@ -99,13 +121,13 @@ internal sealed class EventSourcedStore<T>(
         while (true)
         {
             var page = await db.ReadAsync(
-                context =>
+                connection =>
                     ProjectionTable
-                        .List(context, projection.Family, cluster, open, before, pageSize)
+                        .List(connection, projection.Family, cluster, open, before, pageSize)
                         .ConvertAll(projection.Parse),
                 cancellationToken
             );
-            visible.AddRange(page.Select(Filter).OfType<T>());
+            visible.AddRange(page.Select(_open.Show).Select(Filter).OfType<T>());
             if (visible.Count >= limit || page.Count < pageSize)
             {
                 return [.. visible.Take(limit)];
@@ -121,10 +143,10 @@ internal sealed class EventSourcedStore<T>(
     {
         await WaitForWritesAsync(cancellationToken);
         var rows = await db.ReadAsync(
-            context => ProjectionTable.ListMentioning(context, projection.Family, text, limit),
+            connection => ProjectionTable.ListMentioning(connection, projection.Family, text, limit),
             cancellationToken
         );
-        return [.. rows.Select(projection.Parse).Select(Filter).OfType<T>()];
+        return [.. rows.Select(projection.Parse).Select(_open.Show).Select(Filter).OfType<T>()];
     }
 
     /// <exception cref="DbException">The database cannot be read.</exception>
@@ -132,10 +154,10 @@ internal sealed class EventSourcedStore<T>(
     {
         await WaitForWritesAsync(cancellationToken);
         var entry = await db.ReadAsync(
-            context => ProjectionTable.Find(context, projection.Family, id) is { } data ? projection.Parse(data) : null,
+            connection => ProjectionTable.Find(connection, projection.Family, id) is { } data ? projection.Parse(data) : null,
             cancellationToken
         );
-        return Filter(entry);
+        return entry is null ? null : Filter(_open.Show(entry));
     }
 
     /// <summary>
@@ -161,7 +183,7 @@ internal sealed class EventSourcedStore<T>(
         }
 
         await db.WriteAsync(
-            context => ProjectionTable.DeleteExpired(context, projection.Family, oldestEvent.Id),
+            connection => ProjectionTable.DeleteExpired(connection, projection.Family, oldestEvent.Id),
             cancellationToken
         );
         if (now - oldestEvent.At < MinLogSpan)
@@ -169,39 +191,44 @@ internal sealed class EventSourcedStore<T>(
             return;
         }
 
-        var expiringIds = await db.ReadAsync(
-            context =>
-                ProjectionTable.GetOpenIdsBefore(
-                    context,
-                    projection.Family,
-                    oldestEvent.Id + ((events.Health.LastId - oldestEvent.Id) / 4)
-                ),
-            cancellationToken
-        );
-        foreach (var id in expiringIds)
+        var renewBefore = oldestEvent.Id + ((events.Health.LastId - oldestEvent.Id) / 4);
+        var rows = await db.ReadAsync(connection => ProjectionTable.ListOpen(connection, projection.Family), cancellationToken);
+        foreach (var row in rows.Where(row => row.EventId < renewBefore))
         {
-            await ChangeAsync(
-                id,
-                e =>
-                    (
-                        new()
-                        {
-                            Type = $"{projection.Family}.changed",
-                            Severity = Severity.Info,
-                            Source = Source.Monitor,
-                            Summary = $"Still open: {e.Summary}",
-                            Cluster = e.Cluster,
-                            Target = e.Target,
-                            Correlation = e.Id,
-                        },
-                        e
-                    ),
-                cancellationToken
-            );
+            await ChangeAsync(row.Id, e => (CreateEvent("changed", $"Still open: {e.Summary}", e), e), cancellationToken);
         }
     }
 
+    /// <summary>
+    /// Appends an event for each open record whose guest has a new name or node. Reads do not need it, but open pages and
+    /// messages are updated by events.
+    /// </summary>
+    /// <returns>Whether there was such a record.</returns>
+    /// <exception cref="EventStoreUnavailableException">An event could not be stored.</exception>
+    public async Task<bool> PublishRenamesAsync(CancellationToken cancellationToken)
+    {
+        var outdated = _open.ListOutdated();
+        foreach (var id in outdated)
+        {
+            await ChangeAsync(id, e => (CreateEvent("refreshed", e.Summary, e), e), cancellationToken);
+        }
+
+        return outdated.Count > 0;
+    }
+
     public void Dispose() => _lock.Dispose();
+
+    private NewEvent CreateEvent(string action, string summary, T entry) =>
+        new()
+        {
+            Type = $"{projection.Family}.{action}",
+            Severity = Severity.Info,
+            Source = Source.Monitor,
+            Summary = summary,
+            Cluster = entry.Cluster,
+            Target = entry.Target,
+            Correlation = entry.Id,
+        };
 
     /// <summary>Returns the record as the current caller may see it, or null.</summary>
     private T? Filter(T? entry)
@@ -238,7 +265,7 @@ internal sealed class EventSourcedStore<T>(
     // Not cancellable: an event that is stored but not applied here would be an invisible change.
     private async Task<T?> WriteAsync(NewEvent newEvent, T entry)
     {
-        var data = projection.Serialize(entry);
+        var data = projection.Serialize(_open.Render(entry));
         long id;
         try
         {
@@ -250,7 +277,7 @@ internal sealed class EventSourcedStore<T>(
         }
 
         var stored = projection.Parse(data.GetRawText());
-        _open = [.. _open.Where(e => e.Id != stored.Id), .. stored.IsOpen ? [stored] : (T[])[]];
+        _open.Apply(stored);
         await SaveRowAsync(id, stored, data.GetRawText());
         return stored;
     }
@@ -264,7 +291,7 @@ internal sealed class EventSourcedStore<T>(
 
         try
         {
-            await db.WriteAsync(context => projection.Save(context, id, entry, data), CancellationToken.None);
+            await db.WriteAsync(connection => projection.Save(connection, id, entry, data), CancellationToken.None);
         }
         catch (DbException)
         {
@@ -297,18 +324,15 @@ internal sealed class EventSourcedStore<T>(
         }
     }
 
-    private async Task LoadOpenAsync(CancellationToken cancellationToken) =>
-        _open = await db.ReadAsync<IReadOnlyList<T>>(
-            context =>
-                [
-                    .. ProjectionTable
-                        .List(context, projection.Family, null, open: true, null, int.MaxValue)
-                        .ConvertAll(projection.Parse)
-                        .AsEnumerable()
-                        .Reverse(),
-                ],
+    private async Task LoadOpenAsync(CancellationToken cancellationToken)
+    {
+        await (owner?.LoadAsync(cancellationToken) ?? Task.CompletedTask);
+        var rows = await db.ReadAsync(
+            connection => ProjectionTable.List(connection, projection.Family, null, open: true, null, int.MaxValue),
             cancellationToken
         );
+        _open.Load(rows.Select(projection.Parse).Reverse());
+    }
 }
 
 /// <summary>A monitoring event cannot be stored. The action that it would have recorded must not run.</summary>

@@ -6,8 +6,8 @@ using Jarvis.Integrations.Clusters;
 namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
-/// Derives the codes and facts of alerts from their text (data formats 1 to 3). The wordings are those of the releases
-/// that wrote them, and must not follow later changes.
+/// Derives the codes and facts of alerts from their text (data formats 1 to 3), and their references to guests (formats 1
+/// to 5). The wordings are those of the releases that wrote them, and must not follow later changes.
 /// </summary>
 internal static partial class OldAlertConverter
 {
@@ -18,13 +18,20 @@ internal static partial class OldAlertConverter
     {
         // Formats 1 and 2 have neither a problem ID nor facts.
         var lacksFacts = alert.Facts is null && (!stored.TryGetProperty("problemId", out _) || IsGuestDisk(alert));
+        var facts = lacksFacts && FindFacts(alert) is { } found ? AlertFacts.Write(found) : alert.Facts;
+        var summary = alert.Mentions is null ? FindGuest(alert.Summary, alert) : alert.LiveSummary;
         return alert with
         {
+            LiveSummary = summary,
+            Offer = (AlertCondition.From(alert) with { LiveSummary = summary }).Offer,
             Evidence = AddKinds(alert.Evidence, stored),
             CauseKeys = alert.CauseKeys ?? FindCauseKeys(alert.Kind, alert.Evidence),
-            Facts = AddNodeBoot(lacksFacts && FindFacts(alert) is { } facts ? AlertFacts.Write(facts) : alert.Facts),
+            Facts = KnownErrorFacts.RemoveOffer(AddNodeBoot(facts)),
         };
     }
+
+    public static LiveText FindGuest(string text, IProblemSubject subject) =>
+        LiveText.Import(text, LiveText.ForTarget(subject.Target, subject.Name));
 
     /// <summary>Returns the same list if the record was stored with the kinds of its evidence.</summary>
     public static IReadOnlyList<Evidence> AddKinds(IReadOnlyList<Evidence> evidence, JsonElement stored) =>
@@ -33,7 +40,7 @@ internal static partial class OldAlertConverter
             : [.. evidence.Select(item => item with { Kind = GetKind(item) })];
 
     /// <summary>Returns null unless the evidence names the causes. The next evaluation then supplies the keys.</summary>
-    public static IReadOnlyList<string>? FindCauseKeys(string kind, IReadOnlyList<Evidence> evidence)
+    private static List<string>? FindCauseKeys(string kind, IReadOnlyList<Evidence> evidence)
     {
         // The label of a service check's evidence is a name that a user chose.
         if (kind.StartsWith("service-", StringComparison.Ordinal))

@@ -17,16 +17,27 @@ internal static class OldIncidentConverter
     {
         var evidence = OldAlertConverter.AddKinds(incident.Evidence, stored);
         var hasNoFix = incident.Blocked is "Jarvis has no automatic fix for this problem.";
-        return incident with
+        var converted = incident with
         {
             Evidence = [.. evidence.Except(alert?.Evidence ?? [])],
-            CauseKeys = incident.CauseKeys ?? OldAlertConverter.FindCauseKeys(incident.Kind, evidence),
             HadGuestAgent = incident.HadGuestAgent ?? evidence.Any(item => item.Label is "guest agent"),
             EscalationReason = incident.EscalationReason ?? (hasNoFix ? EscalationReason.NoFix : null),
             Offers = incident.Offers ?? [],
             HasNeededOperator = alert?.SilencedUntil is not null && Read(stored).SilencedUntil is null,
         };
+        return AddMentions(converted);
     }
+
+    /// <summary>The texts of formats 1 to 5 do not refer to their guest. Returns an equal incident if there is no change.</summary>
+    public static Incident AddMentions(Incident incident) =>
+        incident.Mentions is null
+            ? IncidentMentions.Import(
+                incident with
+                {
+                    LiveSummary = OldAlertConverter.FindGuest(incident.Summary, incident),
+                }
+            )
+            : incident;
 
     /// <summary>Returns the alert with the acknowledgement and silence that a user gave its incident.</summary>
     public static Alert MoveAttention(JsonElement stored, Alert alert)
@@ -47,10 +58,10 @@ internal static class OldIncidentConverter
             : alert;
     }
 
-    private static Attention Read(JsonElement stored) => stored.Deserialize<Attention>(JsonSerializerOptions.Web)!;
+    private static OldAttention Read(JsonElement stored) => stored.Deserialize<OldAttention>(JsonSerializerOptions.Web)!;
 
     /// <summary><c>Quiet</c> means that the autonomy level set the silence.</summary>
-    private sealed record Attention(
+    private sealed record OldAttention(
         string? AcknowledgedBy,
         string? AcknowledgeReason,
         DateTimeOffset? SilencedUntil,

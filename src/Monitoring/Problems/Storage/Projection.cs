@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Monitoring.Problems;
 
@@ -17,6 +18,9 @@ internal interface IProjectedEntry<T>
 
     DateTimeOffset GetOpenedAt();
 
+    /// <summary>Returns the record with the current names of its guests. Every read of the store calls it.</summary>
+    T Render(GuestResolver guests) => (T)this;
+
     /// <summary>Drops the details that can name other targets, for a caller with a scope.</summary>
     T WithoutDiagnosis() => (T)this;
 
@@ -30,19 +34,23 @@ internal interface IProjectedEntry<T>
 /// <summary>
 /// Projects the events of one family into records. Each event holds the complete record after a change.
 /// </summary>
-/// <param name="Family">The prefix of the event types.</param>
-/// <param name="TypeInfo">The JSON contract of the record.</param>
-internal sealed record Projection<T>(string Family, JsonTypeInfo<T> TypeInfo)
+/// <param name="family">The prefix of the event types.</param>
+/// <param name="typeInfo">The JSON contract of the record.</param>
+internal class Projection<T>(string family, JsonTypeInfo<T> typeInfo)
     where T : class, IProjectedEntry<T>
 {
+    public string Family => family;
+
+    public JsonTypeInfo<T> TypeInfo => typeInfo;
+
     /// <summary>Applies the events that are in the log but not yet in the database.</summary>
     public async Task CatchUpAsync(AppDb db, EventLog events, CancellationToken cancellationToken)
     {
-        var lastEventId = await db.ReadAsync(context => ProjectionTable.GetCursor(context, Family), cancellationToken);
+        var lastEventId = await db.ReadAsync(connection => ProjectionTable.GetCursor(connection, Family), cancellationToken);
         if ((await events.ReadAsync(new() { Limit = 1 }, cancellationToken)).Newest < lastEventId)
         {
             // The event log was replaced with a different one, so rebuild from its start.
-            await db.WriteAsync(context => ProjectionTable.Clear(context, Family), cancellationToken);
+            await db.WriteAsync(Clear, cancellationToken);
             lastEventId = 0;
         }
 
@@ -51,13 +59,13 @@ internal sealed record Projection<T>(string Family, JsonTypeInfo<T> TypeInfo)
                 is { Count: > 0 } rows
         )
         {
-            await db.WriteAsync(context => Apply(context, rows), cancellationToken);
+            await db.WriteAsync(connection => Apply(connection, rows), cancellationToken);
             lastEventId = rows[^1].Id;
         }
     }
 
     /// <summary>Applies events, which must be ordered oldest first.</summary>
-    public void Apply(AppDbContext context, IReadOnlyList<EventRow> rows)
+    public void Apply(SqliteConnection connection, IReadOnlyList<EventRow> rows)
     {
         foreach (var row in rows)
         {
@@ -69,19 +77,22 @@ internal sealed record Projection<T>(string Family, JsonTypeInfo<T> TypeInfo)
             // A conversion is not a change, so a closed record still expires with its last change.
             if (row.Event.Type == MigratedType && !entry.IsOpen)
             {
-                ProjectionTable.ReplaceData(context, Family, entry.Id, data);
+                ProjectionTable.ReplaceData(connection, Family, entry.Id, data);
             }
             else
             {
-                Save(context, row.Id, entry, data);
+                Save(connection, row.Id, entry, data);
             }
         }
 
-        ProjectionTable.SetCursor(context, Family, rows[^1].Id);
+        ProjectionTable.SetCursor(connection, Family, rows[^1].Id);
     }
 
-    public void Save(AppDbContext context, long eventId, T entry, string data) =>
-        ProjectionTable.Upsert(context, Family, eventId, entry.Id, entry.Cluster, entry.IsOpen, data);
+    public virtual void Save(SqliteConnection connection, long eventId, T entry, string data)
+    {
+        ProjectionTable.Upsert(connection, Family, new(entry.Id, entry.Cluster, entry.IsOpen, eventId, data));
+        ProjectionTable.SetCursor(connection, Family, eventId);
+    }
 
     public T Parse(string data) => JsonSerializer.Deserialize(data, TypeInfo)!;
 
@@ -114,20 +125,20 @@ internal sealed record Projection<T>(string Family, JsonTypeInfo<T> TypeInfo)
     /// the stored ones.
     /// </summary>
     public (int Events, int Entries, int Mismatches) Rebuild(
-        AppDbContext context,
+        SqliteConnection connection,
         Func<long, IReadOnlyList<EventRow>> readEventsAfter
     )
     {
-        var before = ProjectionTable.ReadAll(context, Family);
-        ProjectionTable.Clear(context, Family);
+        var before = ProjectionTable.ReadAll(connection, Family);
+        Clear(connection);
         var events = 0;
         for (var last = 0L; readEventsAfter(last) is { Count: > 0 } rows; last = rows[^1].Id)
         {
-            Apply(context, rows);
+            Apply(connection, rows);
             events += rows.Count;
         }
 
-        var after = ProjectionTable.ReadAll(context, Family);
+        var after = ProjectionTable.ReadAll(connection, Family);
         return (
             events,
             after.Count,
@@ -147,4 +158,6 @@ internal sealed record Projection<T>(string Family, JsonTypeInfo<T> TypeInfo)
             return null;
         }
     }
+
+    protected virtual void Clear(SqliteConnection connection) => ProjectionTable.Clear(connection, Family);
 }

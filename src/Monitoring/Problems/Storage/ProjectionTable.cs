@@ -1,7 +1,10 @@
-using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Dapper;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Monitoring.Problems;
+
+/// <summary>The latest state of a problem, alert, incident or recommendation, and the event that wrote it.</summary>
+internal sealed record ProjectedRow(string Id, string Cluster, bool IsOpen, long EventId, string Data);
 
 /// <summary>
 /// The tables in <c>jarvis.db</c> that hold the projected records and each family's position in the event log. They can
@@ -9,73 +12,92 @@ namespace Jarvis.Monitoring.Problems;
 /// </summary>
 internal static class ProjectionTable
 {
-    public static long GetCursor(AppDbContext context, string family) =>
-        context.Find<ProjectionCursorEntity>(family)?.EventId ?? 0;
+    private const string SelectRows = "SELECT id, cluster, open AS IsOpen, event AS EventId, data FROM monitor_entries";
 
-    public static void Upsert(
-        AppDbContext context,
-        string family,
-        long eventId,
-        string id,
-        string cluster,
-        bool open,
-        string data
-    )
-    {
-        context.Upsert(
-            new ProjectedRecordEntity
+    private const string Page = """
+        family = @family AND (@cluster IS NULL OR cluster = @cluster) AND (@before IS NULL OR id < @before)
+        ORDER BY id DESC LIMIT @limit
+        """;
+
+    public static long GetCursor(SqliteConnection connection, string family) =>
+        connection.ExecuteScalar<long?>("SELECT event FROM monitor_followed WHERE family = @family", new { family }) ?? 0;
+
+    public static void SetCursor(SqliteConnection connection, string family, long eventId) =>
+        connection.Execute(
+            """
+            INSERT INTO monitor_followed (family, event) VALUES (@family, @eventId)
+            ON CONFLICT (family) DO UPDATE SET event = @eventId
+            """,
+            new { family, eventId }
+        );
+
+    public static void Upsert(SqliteConnection connection, string family, ProjectedRow row) =>
+        connection.Execute(
+            """
+            INSERT INTO monitor_entries (family, id, cluster, open, event, data)
+            VALUES (@family, @Id, @Cluster, @IsOpen, @EventId, @Data)
+            ON CONFLICT (family, id) DO UPDATE SET cluster = @Cluster, open = @IsOpen, event = @EventId, data = @Data
+            """,
+            new
             {
-                Family = family,
-                Id = id,
-                Cluster = cluster,
-                IsOpen = open,
-                EventId = eventId,
-                Json = data,
+                family,
+                row.Id,
+                row.Cluster,
+                row.IsOpen,
+                row.EventId,
+                row.Data,
             }
         );
-        SetCursor(context, family, eventId);
-    }
 
     /// <summary>Keeps the record's event, which determines its expiry. Does nothing if the record has expired.</summary>
-    public static void ReplaceData(AppDbContext context, string family, string id, string data) =>
-        Records(context, family).Where(e => e.Id == id).ExecuteUpdate(s => s.SetProperty(e => e.Json, data));
+    public static void ReplaceData(SqliteConnection connection, string family, string id, string data) =>
+        connection.Execute(
+            "UPDATE monitor_entries SET data = @data WHERE family = @family AND id = @id",
+            new
+            {
+                family,
+                id,
+                data,
+            }
+        );
 
-    public static void SetCursor(AppDbContext context, string family, long eventId) =>
-        context.Upsert(new ProjectionCursorEntity { Family = family, EventId = eventId });
+    public static void Delete(SqliteConnection connection, string family, string id) =>
+        connection.Execute("DELETE FROM monitor_entries WHERE family = @family AND id = @id", new { family, id });
 
     /// <summary>Deletes closed records whose last event is no longer in the log.</summary>
-    public static void DeleteExpired(AppDbContext context, string family, long firstEvent) =>
-        Records(context, family).Where(e => !e.IsOpen && e.EventId < firstEvent).ExecuteDelete();
+    public static void DeleteExpired(SqliteConnection connection, string family, long firstEvent) =>
+        connection.Execute(
+            "DELETE FROM monitor_entries WHERE family = @family AND open = 0 AND event < @firstEvent",
+            new { family, firstEvent }
+        );
 
-    /// <summary>Returns the IDs of open records whose last event is older than the given event.</summary>
-    public static List<string> GetOpenIdsBefore(AppDbContext context, string family, long eventId) =>
-        [
-            .. Records(context, family)
-                .Where(e => e.IsOpen && e.EventId < eventId)
-                .OrderBy(e => e.EventId)
-                .Select(e => e.Id),
-        ];
-
-    public static void Clear(AppDbContext context, string family)
+    public static void Clear(SqliteConnection connection, string family)
     {
-        Records(context, family).ExecuteDelete();
-        context.Set<ProjectionCursorEntity>().Where(e => e.Family == family).ExecuteDelete();
+        connection.Execute("DELETE FROM monitor_entries WHERE family = @family", new { family });
+        connection.Execute("DELETE FROM monitor_followed WHERE family = @family", new { family });
     }
 
-    /// <summary>Returns every row of a family, keyed by record ID.</summary>
-    public static Dictionary<string, (string Cluster, bool Open, long Event, string Data)> ReadAll(
-        AppDbContext context,
-        string family
-    ) =>
-        Records(context, family)
-            .ToDictionary(e => e.Id, e => (e.Cluster, e.IsOpen, e.EventId, e.Json), StringComparer.Ordinal);
+    /// <summary>Returns the open records, in the order of their last events.</summary>
+    public static List<ProjectedRow> ListOpen(SqliteConnection connection, string family) =>
+        connection
+            .Query<ProjectedRow>($"{SelectRows} WHERE family = @family AND open = 1 ORDER BY event", new { family })
+            .ToList();
 
-    public static string? Find(AppDbContext context, string family, string id) =>
-        context.Find<ProjectedRecordEntity>(family, id)?.Json;
+    /// <summary>Returns every row of a family, keyed by record ID.</summary>
+    public static Dictionary<string, ProjectedRow> ReadAll(SqliteConnection connection, string family) =>
+        connection
+            .Query<ProjectedRow>($"{SelectRows} WHERE family = @family", new { family })
+            .ToDictionary(row => row.Id, StringComparer.Ordinal);
+
+    public static string? Find(SqliteConnection connection, string family, string id) =>
+        connection.QueryFirstOrDefault<string>(
+            "SELECT data FROM monitor_entries WHERE family = @family AND id = @id",
+            new { family, id }
+        );
 
     /// <summary>Returns records newest first. IDs start with a timestamp, so they sort by time.</summary>
     public static List<string> List(
-        AppDbContext context,
+        SqliteConnection connection,
         string family,
         string? cluster,
         bool? open,
@@ -83,35 +105,35 @@ internal static class ProjectionTable
         int limit
     )
     {
-        var records = Records(context, family);
-        if (open is { } isOpen)
+        var page = new
         {
-            records = isOpen ? records.Where(e => e.IsOpen) : records.Where(e => !e.IsOpen);
-        }
+            family,
+            cluster,
+            before,
+            limit,
+        };
 
-        if (cluster is not null)
+        // The index of open records needs the literal.
+        var rows = open switch
         {
-            records = records.Where(e => e.Cluster == cluster);
-        }
-
-        if (before is not null)
-        {
-            records = records.Where(e => e.Id.CompareTo(before) < 0);
-        }
-
-        return [.. records.OrderByDescending(e => e.Id).Take(limit).Select(e => e.Json)];
+            true => connection.Query<string>($"SELECT data FROM monitor_entries WHERE open = 1 AND {Page}", page),
+            false => connection.Query<string>($"SELECT data FROM monitor_entries WHERE open = 0 AND {Page}", page),
+            null => connection.Query<string>($"SELECT data FROM monitor_entries WHERE {Page}", page),
+        };
+        return [.. rows];
     }
 
     /// <summary>Returns the records whose data contains the text, newest first.</summary>
-    public static List<string> ListMentioning(AppDbContext context, string family, string text, int limit) =>
-        [
-            .. Records(context, family)
-                .Where(e => e.Json.Contains(text))
-                .OrderByDescending(e => e.Id)
-                .Take(limit)
-                .Select(e => e.Json),
-        ];
-
-    private static IQueryable<ProjectedRecordEntity> Records(AppDbContext context, string family) =>
-        context.Set<ProjectedRecordEntity>().Where(e => e.Family == family);
+    public static List<string> ListMentioning(SqliteConnection connection, string family, string text, int limit) =>
+        connection
+            .Query<string>(
+                "SELECT data FROM monitor_entries WHERE family = @family AND instr(data, @text) > 0 ORDER BY id DESC LIMIT @limit",
+                new
+                {
+                    family,
+                    text,
+                    limit,
+                }
+            )
+            .ToList();
 }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Monitoring.Problems;
 
@@ -37,6 +38,7 @@ internal sealed class RecordMigration(AppDb db, EventLog events) : IDisposable
 
     private async Task MigrateAsync(CancellationToken cancellationToken)
     {
+        await AddProblemsAsync(cancellationToken);
         var storedAlerts = await ReadAsync(AlertStore.Projection, cancellationToken);
         var alerts = storedAlerts.ToDictionary(
             stored => stored.Record.Id,
@@ -49,6 +51,11 @@ internal sealed class RecordMigration(AppDb db, EventLog events) : IDisposable
             var isNewest = seenAlerts.Add(incident.Alerts[0]);
             if (!OldIncidentConverter.IsOld(json))
             {
+                if (OldIncidentConverter.AddMentions(incident) is var converted && converted != incident)
+                {
+                    incidents.Add(converted);
+                }
+
                 continue;
             }
 
@@ -62,7 +69,8 @@ internal sealed class RecordMigration(AppDb db, EventLog events) : IDisposable
             }
         }
 
-        // The alerts come first, because they receive what the incidents lose.
+        // The alerts come first, because they receive what the incidents lose. A problem follows its newest alert.
+        storedAlerts.Reverse();
         foreach (var (alert, _) in storedAlerts.Where(stored => alerts[stored.Record.Id] != stored.Record))
         {
             await AppendAsync(AlertStore.Projection, alerts[alert.Id], cancellationToken);
@@ -74,6 +82,34 @@ internal sealed class RecordMigration(AppDb db, EventLog events) : IDisposable
         }
     }
 
+    /// <summary>Formats 1 to 5 store no problems. One transaction creates them all from the open alerts.</summary>
+    private async Task AddProblemsAsync(CancellationToken cancellationToken)
+    {
+        if ((await db.ReadAsync(ListAlertsWithoutProblems, cancellationToken)).Count == 0)
+        {
+            return;
+        }
+
+        await db.WriteAsync(
+            connection =>
+            {
+                foreach (var row in ListAlertsWithoutProblems(connection))
+                {
+                    if (AlertStore.Projection.TryParse(row.Data) is { } alert)
+                    {
+                        ProblemStore.Save(connection, row.EventId, null, alert);
+                    }
+                }
+            },
+            cancellationToken
+        );
+    }
+
+    private static List<ProjectedRow> ListAlertsWithoutProblems(SqliteConnection connection) =>
+        ProjectionTable.ListOpen(connection, ProblemStore.Family).Count == 0
+            ? ProjectionTable.ListOpen(connection, AlertStore.Projection.Family)
+            : [];
+
     private async Task<List<(T Record, JsonElement Json)>> ReadAsync<T>(
         Projection<T> projection,
         CancellationToken cancellationToken
@@ -82,7 +118,7 @@ internal sealed class RecordMigration(AppDb db, EventLog events) : IDisposable
     {
         await projection.CatchUpAsync(db, events, cancellationToken);
         var rows = await db.ReadAsync(
-            context => ProjectionTable.List(context, projection.Family, null, null, null, int.MaxValue),
+            connection => ProjectionTable.List(connection, projection.Family, null, null, null, int.MaxValue),
             cancellationToken
         );
         return

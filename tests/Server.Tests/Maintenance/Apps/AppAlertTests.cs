@@ -46,13 +46,13 @@ public sealed class AppAlertTests
 
         await rig.SendAsync(HttpMethod.Post, $"/api/problems/{incident.Id}/silence", new { minutes = 60 });
         await BreakAsync(rig, "app-exit", 100, "nginx");
-        incident = await rig.WaitForIncidentAsync(Web, i => i.Proposal!.Description == "Restart nginx in web (100)");
+        incident = await rig.WaitForIncidentAsync(Web, i => i.Proposal?.Description == "Restart nginx in web (100)");
         Assert.Null(rig.Alerts.FindActive(incident.Alerts[0])!.SilencedUntil);
         Assert.Equal(["nginx, shop in web (100) have failed"], await ListTitlesAsync(rig));
 
         await BreakAsync(rig, "app-oversized", 100);
         await BreakAsync(rig, "app-restart-loop", 104, "gitea");
-        Assert.Equal(["app-failed guest/100"], ListAlerts(rig));
+        Assert.Equal(["app-failed guest/100", "app-failed guest/100"], ListAlerts(rig));
         await rig.AdvanceAsync(TimeSpan.FromSeconds(30), 5);
         await ReadAsync(rig, 104);
         var loop = await rig.WaitForIncidentAsync("guest/104", i => i.State is IncidentState.Escalated);
@@ -144,7 +144,10 @@ public sealed class AppAlertTests
         // A webhook receives every update of the problem's one message.
         var updates = webhook.Requests.Select(request => JsonElement.Parse(request.Body!.ToJsonString())).ToList();
         Assert.Single(updates.Select(update => update.GetProperty("thread").GetString()).Distinct());
-        Assert.Single(rig.Incidents.Open);
+        Assert.Equal(
+            rig.Alerts.Active.Where(alert => AlertKinds.IsApp(alert.Kind)).Select(alert => alert.Id).Order(),
+            rig.Incidents.Open.Select(incident => incident.Alerts[0]).Order()
+        );
         var text = string.Join(' ', updates.SelectMany(update => update.EnumerateObject()).Select(p => $"{p.Value}"));
         Assert.Contains("an app with an invalid name", text, StringComparison.Ordinal);
         Assert.DoesNotContain(text, character => character is '\u001b' or '\u202e');
@@ -154,7 +157,8 @@ public sealed class AppAlertTests
         await rig.FaultAsync("guest-crash", "102");
         await rig.WaitUntilAsync(() => rig.Alerts.Active.Any(a => a.Kind is AlertKinds.GuestCrashed), "the crash", 2);
         await rig.AdvanceAsync(TimeSpan.FromSeconds(70), 5);
-        Assert.NotNull(rig.Alerts.Active.Single(alert => alert.Kind is AlertKinds.AppFailed).Cause);
+        var causes = rig.Alerts.Active.Where(alert => alert.Kind is AlertKinds.AppFailed).Select(alert => alert.Cause);
+        Assert.NotNull(Assert.Single(causes.Distinct()));
         Assert.Contains("stopped unexpectedly", Assert.Single(await ListTitlesAsync(rig)), StringComparison.Ordinal);
 
         await BreakAsync(rig, "app-engine-down", 100);

@@ -4,7 +4,6 @@ using Jarvis.Assistant.Investigation;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Integrations.Hosts;
 using Jarvis.Monitoring.Problems;
-using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Integrations.Hosts;
 using Jarvis.Server.Tests.Operations;
@@ -310,7 +309,6 @@ internal sealed class RemediationRig : IAsyncDisposable
         )
         {
             connection.Open();
-            using var context = new AppDbContext(connection);
             Assert.Equal(
                 SerializeOpenEntries(alertStore, AlertStore.Projection),
                 ReadOpenRows(AlertStore.Projection.Family)
@@ -319,13 +317,13 @@ internal sealed class RemediationRig : IAsyncDisposable
                 SerializeOpenEntries(incidentStore, IncidentStore.Projection),
                 ReadOpenRows(IncidentStore.Projection.Family)
             );
+            Assert.Equal(
+                alertStore.Unfiltered.ListStored().Select(a => a.ProblemId).Distinct().Order(StringComparer.Ordinal),
+                ProjectionTable.ListOpen(connection, ProblemStore.Family).Select(r => r.Id).Order(StringComparer.Ordinal)
+            );
 
             IEnumerable<string> ReadOpenRows(string family) =>
-                ProjectionTable
-                    .ReadAll(context, family)
-                    .Where(r => r.Value.Open)
-                    .Select(r => r.Value.Data)
-                    .Order(StringComparer.Ordinal);
+                ProjectionTable.ListOpen(connection, family).Select(row => row.Data).Order(StringComparer.Ordinal);
         }
 
         var rebuilt = await CliRun.ExecuteAsync("rebuild", "--data", Cluster.Folder.File("data"));
@@ -334,7 +332,7 @@ internal sealed class RemediationRig : IAsyncDisposable
 
         static IEnumerable<string> SerializeOpenEntries<T>(EventSourcedStore<T> store, Projection<T> projection)
             where T : class, IProjectedEntry<T> =>
-            [.. store.Open.Select(e => JsonSerializer.Serialize(e, projection.TypeInfo)).Order(StringComparer.Ordinal)];
+            [.. store.Unfiltered.ListStored().Select(e => JsonSerializer.Serialize(e, projection.TypeInfo)).Order(StringComparer.Ordinal)];
     }
 
     /// <summary>Sends no request, so that a test of the monitor alone builds no routes.</summary>
@@ -345,6 +343,7 @@ internal sealed class RemediationRig : IAsyncDisposable
             .GetRequiredService<RemediationRuleStore>()
             .UpdateRulesAsync(
                 cluster,
+                version: null,
                 rules => rules with { Level = level },
                 "admin",
                 $"admin set automatic fixes for {cluster} to level {level}.",

@@ -125,10 +125,10 @@ function AffectedLinks({ problem, limit }: { readonly problem: Problem; readonly
     .map((resource) => ({ ...resource, cluster: resource.cluster ?? problem.cluster }))
   return (
     <>
-      {shown.map(({ cluster, target, name }, index) => (
+      {shown.map(({ cluster, target, name, isReplaced }, index) => (
         <Fragment key={`${cluster} ${target}`}>
           {index > 0 && ', '}
-          {cluster === null ? (
+          {cluster === null || isReplaced === true ? (
             name
           ) : (
             <Link className="link" to={targetHref(cluster, target)}>

@@ -37,7 +37,7 @@ internal sealed class DuplicateFilter(AlertStore alerts)
             && HasSameSubject(alert, error)
         );
 
-    /// <summary>One alert stands for all disks, pools or services of a node, so its kind does not say which of them it is about.</summary>
+    /// <summary>An alert's kind does not say which disks, pools or services of a node it is about.</summary>
     private static bool HasSameSubject(Alert alert, ErrorExplanation error) =>
         alert switch
         {

@@ -57,7 +57,7 @@ internal sealed class TaskPatrol(
         [
             .. conditions
                 .OfType<AlertCondition>()
-                .DistinctBy(condition => condition.Key)
+                .DistinctBy(condition => condition.Identity)
                 .Select(c => JoinStaleLock(cluster, c)),
         ];
     }
@@ -144,10 +144,10 @@ internal sealed class TaskPatrol(
         }
     }
 
-    private static string DescribeFailure(TaskView task, GuestView? guest)
+    private static LiveText DescribeFailure(TaskView task, GuestView? guest)
     {
         var name = TaskNames.Describe(task.Type, guest?.DisplayName ?? task.Target);
-        return TaskNames.DescribeState(task.Type, name, task.Node, "failed");
+        return LiveText.Import(TaskNames.DescribeState(task.Type, name, task.Node, "failed"), guest?.LiveName ?? "");
     }
 
     private AlertCondition CreateCondition(TaskView task, GuestView? guest, ErrorExplanation error) =>
@@ -161,6 +161,7 @@ internal sealed class TaskPatrol(
             [new("log", error.Line, At: task.EndedAt), new("task", task.Upid), .. Evidence.FromExplanation(error)]
         )
         {
+            Item = task.Type,
             CauseKeys = [error.CauseKey],
             Facts = AlertFacts.Write(
                 new FailedTaskFacts(task with { ExitStatus = null }, explainer.CreateOffer(error.Fix, guest, task.Node))

@@ -58,6 +58,10 @@ internal sealed class CustomRunbook(
 
     public override bool ContinuesRun => stepIndex > 0;
 
+    public override bool FixesOneItem =>
+        (definition.Trigger.Check ?? definition.Trigger.App) is not null
+        || _calls.Any(call => (Placeholders.Example with { App = null }).FindMissing(call.Args).Any());
+
     public override bool IsSingleAttempt => true;
 
     public override bool IsVerifiedByAlert => true;

@@ -73,7 +73,8 @@ internal sealed record RunbookTrigger(
         || context.Severity is null
         || context
             .GetAlertFacts<ServiceCheckFacts>()
-            ?.Checks.Any(check => check.Name.Equals(Check, StringComparison.OrdinalIgnoreCase))
+            ?.Checks.SelectMany(check => (check.FormerNames ?? []).Append(check.Name))
+            .Contains(Check, StringComparer.OrdinalIgnoreCase)
             is true;
 }
 

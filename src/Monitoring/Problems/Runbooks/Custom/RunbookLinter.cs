@@ -164,7 +164,7 @@ internal sealed class RunbookLinter(KnownNames allNames, IReadOnlyList<ServiceCh
         if (
             trigger.Check is not { } name
             || checks.Any(check =>
-                check.Settings.Name.Equals(name, StringComparison.OrdinalIgnoreCase)
+                (check.FormerNames ?? []).Append(check.Settings.Name).Contains(name, StringComparer.OrdinalIgnoreCase)
                 && trigger.Selector?.Clusters?.Contains(check.Cluster) is not false
             )
         )

@@ -131,7 +131,6 @@ public sealed class NotificationFactoryTests
             Name = Crash.Name,
             Severity = Crash.Severity,
             Summary = incidentSummary,
-            CauseKeys = ["FAN1"],
             Alerts = [Crash.Id],
             OpenedAt = default,
             Proposal = new("start_vm", "{}", "Start web (101) on pve1"),

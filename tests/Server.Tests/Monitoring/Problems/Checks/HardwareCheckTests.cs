@@ -194,6 +194,19 @@ public sealed class HardwareCheckTests
     }
 
     [Fact]
+    public async Task Each_failed_service_of_a_node_has_its_own_alert()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        await lab.FaultAsync("service-fail", "pve2", ("service", "cron"));
+        await lab.FaultAsync("service-fail", "pve2", ("service", "postfix"));
+
+        Assert.Equal(
+            ["cron failed on pve2.", "postfix failed on pve2."],
+            (await lab.RunRoutineAsync()).Select(c => c.Summary).Order(StringComparer.Ordinal)
+        );
+    }
+
+    [Fact]
     public async Task A_check_that_keeps_failing_raises_a_warning_and_hides_nothing_else()
     {
         await using var lab = await CheckHarness.StartAsync();

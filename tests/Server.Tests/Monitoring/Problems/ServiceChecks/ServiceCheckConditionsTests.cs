@@ -129,6 +129,7 @@ public sealed class ServiceCheckConditionsTests
                 Kind = kind,
                 Cluster = "lab",
                 Target = target,
+                Item = ServiceCheckConditions.Kinds.Contains(kind) ? _check.Definition.Id : null,
                 Name = target,
                 Severity = AlertSeverity.Critical,
                 Summary = kind,

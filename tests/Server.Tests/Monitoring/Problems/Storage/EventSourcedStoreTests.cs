@@ -57,7 +57,8 @@ public sealed class EventSourcedStoreTests : IDisposable
         }
 
         var before = ReadRows();
-        Assert.Equal(42, before.Count);
+        // 20 alerts, 20 incidents, 13 open problems and 2 cursors.
+        Assert.Equal(55, before.Count);
         var run = await CliRun.ExecuteAsync("rebuild", "--data", _folder.File("data"));
         Assert.Equal((0, ""), (run.Code, run.Error));
         Assert.Contains(
@@ -104,7 +105,7 @@ public sealed class EventSourcedStoreTests : IDisposable
         await using var restarted = await StartAsync();
         await GetAlertStore(restarted).Entries.TryCatchUpAsync(Cancellation);
         Assert.Single(GetAlertStore(restarted).Active);
-        Assert.Equal(2, ReadRows().Count);
+        Assert.Equal(3, ReadRows().Count);
     }
 
     [Fact]
@@ -218,6 +219,7 @@ public sealed class EventSourcedStoreTests : IDisposable
             Name = "jellyfin (104)",
             Severity = AlertSeverity.Critical,
             Summary = "jellyfin (104) crashed.",
+            LiveSummary = $"{LiveText.ForTarget("guest/104", "jellyfin (104)")} crashed.",
             RaisedAt = new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero),
         };
 

@@ -104,11 +104,52 @@ public sealed class RecordMigrationTests : IDisposable
         var conversion = Assert.Single(rows, row => row.Event.Type is "incident.converted");
         Assert.NotNull(await incidents.FindAsync("i", Cancellation));
 
-        await db.WriteAsync(context => ProjectionTable.DeleteExpired(context, "incident", conversion.Id), Cancellation);
+        await db.WriteAsync(connection => ProjectionTable.DeleteExpired(connection, "incident", conversion.Id), Cancellation);
         Assert.Null(await incidents.FindAsync("i", Cancellation));
 
-        await db.WriteAsync(context => IncidentStore.Projection.Apply(context, [conversion]), Cancellation);
+        await db.WriteAsync(connection => IncidentStore.Projection.Apply(connection, [conversion]), Cancellation);
         Assert.Null(await incidents.FindAsync("i", Cancellation));
+    }
+
+    [Fact]
+    public async Task An_open_alert_without_a_stored_problem_gets_one_and_is_split_into_its_checks()
+    {
+        var oldAlert = OldRecordConverterTests.CreateAlert("service-down", new("Mail", "Down."), new("Web", "Down."));
+        oldAlert["acknowledgedBy"] = "anna";
+        await using (var old = await StartAsync())
+        {
+            await LoadAsync(old);
+            await AppendAsync(old, "alert.raised", oldAlert);
+            var db = old.Services.GetRequiredService<AppDb>();
+            await AlertStore.Projection.CatchUpAsync(db, old.Services.GetRequiredService<EventLog>(), Cancellation);
+            await db.WriteAsync(connection => ProjectionTable.Clear(connection, ProblemStore.Family), Cancellation);
+        }
+
+        await using var server = await StartAsync();
+        await LoadAsync(server);
+        var alerts = server.Services.GetRequiredService<AlertStore>();
+        Assert.NotNull(Assert.Single(alerts.Active).Mentions);
+
+        await server
+            .Services.GetRequiredService<AlertReconciler>()
+            .ReconcileAsync("lab", ServiceCheckConditions.Kinds, [Keep("Mail"), Keep("Web")], Cancellation);
+
+        Assert.Equal(
+            [("id-Mail", "a", "anna"), ("id-Web", "a", "anna")],
+            alerts.Active.Select(alert => (alert.Item!, alert.ProblemId, alert.AcknowledgedBy!))
+        );
+        var problems = await server
+            .Services.GetRequiredService<AppDb>()
+            .ReadAsync(connection => ProjectionTable.ListOpen(connection, ProblemStore.Family), Cancellation);
+        Assert.Equal("a", Assert.Single(problems).Id);
+
+        static AlertCondition Keep(string check) =>
+            new(AlertKinds.ServiceDown, "guest/100", null, "web (100)", AlertSeverity.Critical, check, [])
+            {
+                Item = $"id-{check}",
+                Measurement = MeasuredItem.Pending,
+                Facts = AlertFacts.Write(new ServiceCheckFacts([new(check, "Down.", null)])),
+            };
     }
 
     private Task<TestServer> StartAsync() => TestServer.StartAsync(data: _folder.File("data"));

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Consistency;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;
@@ -203,7 +204,7 @@ public sealed class CustomRunbookScenarioTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_runbook_for_one_check_starts_when_that_check_joins_an_incident()
+    public async Task A_runbook_for_one_check_starts_although_another_check_has_no_fix()
     {
         await using var services = await LoopbackServices.StartAsync(
             DateTimeOffset.UnixEpoch.AddYears(70),
@@ -233,6 +234,64 @@ public sealed class CustomRunbookScenarioTests
             (1, 0),
             (preview.GetProperty("matchCount").GetInt32(), preview.GetProperty("warnings").GetArrayLength())
         );
+    }
+
+    [Fact]
+    public async Task Two_checks_of_a_guest_get_their_own_runbooks_and_recoveries_also_after_a_rename()
+    {
+        var expiry = DateTimeOffset.UnixEpoch.AddYears(70);
+        await using var web = await LoopbackServices.StartAsync(expiry, RemediationRig.Cancellation);
+        await using var mail = await LoopbackServices.StartAsync(expiry, RemediationRig.Cancellation);
+        await using var rig = await RemediationRig.StartAsync(settings: [("Auth:AccessMinutes", "60")]);
+        await AddCheckAsync(rig, "Web", $"{web.Http}");
+        var mailId = (await AddCheckAsync(rig, "Mail", $"{mail.Http}")).GetText("id");
+        await CreateForCheckAsync("web");
+        await CreateForCheckAsync("mail");
+        var renamed = new
+        {
+            name = "Postfix",
+            kind = "http",
+            target = $"{mail.Http}",
+            failureThreshold = 1,
+        };
+        await rig.SendAsync(HttpMethod.Put, $"/api/service-checks/{mailId}", renamed);
+        await rig.RestartAsync();
+
+        web.Status = 503;
+        var first = await rig.WaitForIncidentAsync(Guest, i => i.State is IncidentState.Verifying, step: 5);
+        mail.Status = 503;
+        await rig.WaitForIncidentAsync(Guest, i => i.Item == mailId, step: 5);
+        Assert.Equal("Service check failing on db (102): Postfix, Web.", (await GetProblemAsync()).GetText("summary"));
+
+        web.Status = 200;
+        await rig.WaitForIncidentAsync(Guest, i => i.State is IncidentState.Verifying, step: 5);
+        var problem = await GetProblemAsync();
+        Assert.Equal(
+            (first.ProblemId, "Service check failing on db (102): Postfix.", "verifying"),
+            (problem.GetText("id"), problem.GetText("summary"), problem.GetProperty("fix").GetText("state"))
+        );
+
+        mail.Status = 200;
+        await rig.WaitForIncidentAsync(Guest, i => !i.IsOpen, step: 5);
+        Assert.Equal(
+            [("fix-mail", true), ("fix-web", true)],
+            rig.ListIncidents().Select(i => (Assert.Single(i.Attempts).Runbook, i.IsFixed))
+        );
+
+        Task CreateForCheckAsync(string check) =>
+            CreateAsync(
+                rig,
+                $"name: fix-{check}\ntrigger: {{alert: service-down, check: {check}}}\nsteps:\n"
+                    + Snapshot.Replace("fix-", $"{check}-", StringComparison.Ordinal)
+                    + "verify: {timeout: 10m}"
+            );
+
+        async Task<JsonElement> GetProblemAsync() =>
+            Assert.Single(
+                (await rig.SendAsync(HttpMethod.Get, $"/api/problems?target={Guest}"))
+                    .GetProperty("items")
+                    .EnumerateArray()
+            );
     }
 
     [Fact]

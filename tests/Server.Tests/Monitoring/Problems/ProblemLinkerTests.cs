@@ -3,7 +3,7 @@ using Jarvis.Monitoring.Problems;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;
 
-public sealed class ProblemGroupTests
+public sealed class ProblemLinkerTests
 {
     private static readonly DateTimeOffset Now = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
@@ -139,6 +139,54 @@ public sealed class ProblemGroupTests
         Assert.Equal(("a", acknowledgedBy), (linked.ProblemId, linked.AcknowledgedBy));
     }
 
+    [Theory]
+    [InlineData(false, null)]
+    [InlineData(true, "admin")]
+    public void An_acknowledgement_covers_a_second_check_only_if_that_has_just_failed_before(
+        bool hasReturned,
+        string? acknowledgedBy
+    )
+    {
+        var web = CreateForCheck("a", "Web") with { AcknowledgedBy = "admin" };
+        var earlier = CreateForCheck("b", "Mail") with { ClearedAt = Now.AddMinutes(-1) };
+
+        var linked = ProblemLinker.Link(CreateForCheck("c", "Mail"), [web], hasReturned ? [earlier] : []);
+
+        Assert.Equal(("a", acknowledgedBy), (linked.ProblemId, linked.AcknowledgedBy));
+    }
+
+    [Fact]
+    public void A_problem_names_all_its_failing_checks()
+    {
+        var problem = Assert.Single(Describe(CreateForCheck("a", "Web"), CreateForCheck("b", "Mail")));
+
+        Assert.Equal("Service check failing on guest/100: Mail, Web.", problem.Summary);
+        Assert.Equal(["Web", "Mail"], problem.Evidence.Select(item => item.Label));
+        Assert.Empty(problem.Related);
+    }
+
+    [Fact]
+    public void An_acknowledgement_is_stored_once_for_each_target_and_ends_with_the_last_alert()
+    {
+        Dictionary<string, ProblemRecord> stored = [];
+        var job = Create("a", "backup-failed", "node/pve1");
+        var guest = Create("b", "backup-old", "guest/100") with { ProblemId = "a" };
+        Apply(null, job);
+        Apply(null, guest);
+        Apply(guest, guest with { AcknowledgedBy = "anna" });
+
+        var attention = Assert.Single(stored.Values).Attention;
+        Assert.Equal((null, "anna"), (attention[job.Target].AcknowledgedBy, attention[guest.Target].AcknowledgedBy));
+
+        Apply(job, job with { ClearedAt = Now });
+        Assert.Equal(["b"], stored["a"].Alerts);
+        Apply(guest, guest with { ClearedAt = Now });
+        Assert.Empty(stored["a"].Alerts);
+
+        void Apply(Alert? previous, Alert alert) =>
+            ProblemRecord.Apply(previous, alert, stored.GetValueOrDefault).ToList().ForEach(p => stored[p.Id] = p);
+    }
+
     [Fact]
     public void A_problem_is_untrusted_if_any_part_of_it_can_quote_text_from_outside()
     {
@@ -174,7 +222,7 @@ public sealed class ProblemGroupTests
 
         static bool IsUntrusted(Alert[] alerts, params Incident[] incidents) =>
             ProblemTools
-                .ToRow(ProblemFactory.Create(Assert.Single(ProblemGroup.FromOpen(alerts, incidents)), null, Now))
+                .ToRow(ProblemFactory.Create(Assert.Single(new ProblemLinker(alerts, incidents).Problems), null, Now))
                 .QuotesUntrustedText();
     }
 
@@ -191,7 +239,16 @@ public sealed class ProblemGroupTests
     }
 
     private static List<Problem> Describe(params Alert[] alerts) =>
-        ProblemGroup.FromOpen(alerts, []).ConvertAll(group => ProblemFactory.Create(group, null, Now));
+        new ProblemLinker(alerts, []).Problems.ConvertAll(parts => ProblemFactory.Create(parts, null, Now));
+
+    private static Alert CreateForCheck(string id, string check) =>
+        Create(id, AlertKinds.ServiceDown, "guest/100") with
+        {
+            Item = check,
+            Summary = $"{check} fails.",
+            Evidence = [new(check, "Refused.")],
+            Facts = AlertFacts.Write(new ServiceCheckFacts([new(check, "Refused.", Now)])),
+        };
 
     private static Alert Create(string id, string kind, string target) =>
         new()

@@ -1,0 +1,43 @@
+using Jarvis.Integrations.Clusters;
+using Jarvis.Monitoring.Problems;
+
+namespace Jarvis.Server.Tests.Monitoring.Problems;
+
+public sealed class LiveTextTests
+{
+    private static readonly GuestView Web = TrackerHarness.CreateGuest(100, "pve1") with { Name = "web" };
+    private static readonly GuestView Db = TrackerHarness.CreateGuest(102, "pve1") with { Name = "db" };
+
+    [Fact]
+    public void References_follow_a_rename_and_a_move_and_quoted_text_stays()
+    {
+        var names = LiveText.FormatList([Web.LiveName, Db.LiveName, Web.LiveName], 2);
+        LiveText text = $"Start {names} on {Web.LiveNode}: “{Web.DisplayName}” is {0.5:0.0} {Web.LiveShortName}.";
+        var guests = CreateResolver(Web with { Name = "frontend", Node = "pve2" }, Db);
+
+        var rendered = new LiveText(text.Text, text.Mentions).Render(guests);
+
+        Assert.Equal("Start web (100), db (102) and 1 more on pve1: “web (100)” is 0.5 web.", text.Text);
+        Assert.Equal("Start frontend (100), db (102) and 1 more on pve2: “web (100)” is 0.5 frontend.", rendered.Text);
+        Assert.Equal(text, rendered.Render(CreateResolver(Web, Db)));
+    }
+
+    [Fact]
+    public void An_unknown_guest_keeps_its_name()
+    {
+        LiveText text = $"{Web.LiveName} runs on {Web.LiveNode}.";
+
+        Assert.Equal(text, text.Render(CreateResolver(Db)));
+    }
+
+    [Fact]
+    public void The_references_of_another_text_are_dropped() =>
+        Assert.Null(new LiveText("Shorter.", LiveText.Create($"The disk of {Web.LiveName}").Mentions).Mentions);
+
+    private static GuestResolver CreateResolver(params GuestView[] guests)
+    {
+        var cluster = new LiveCluster(new("lab", "Lab", Paused: false, ClusterOrigin.Added), 10);
+        cluster.Publish(cluster.Unfiltered.View with { Guests = guests });
+        return new(cluster, DateTimeOffset.UnixEpoch);
+    }
+}
