@@ -48,7 +48,7 @@ internal static class OperationsSetup
             .AddSingleton<PrivilegeCheck>()
             .AddSingleton<ConfigEditRunner>()
             .AddSingleton<DiskResizer>()
-            .AddClusterTable<ManagedSnapshotEntity>(description: null);
+            .AddClusterTable("DELETE FROM managed_snapshots WHERE cluster = @cluster", description: null);
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>
             s.GetRequiredService<IConfiguration>().GetSection(WakeOptions.Section[..^2]).Get<List<WakeOptions>>() ?? []
         );

@@ -220,7 +220,7 @@ internal sealed class SnapshotRetentionTools(
         );
 
     /// <summary>Returns the records whose snapshots still exist, oldest first, and deletes the other records.</summary>
-    private async Task<List<ManagedSnapshotEntity>> FindExistingAsync(
+    private async Task<List<ManagedSnapshot>> FindExistingAsync(
         GuestHandle handle,
         string scheduleId,
         CancellationToken cancellationToken
@@ -233,7 +233,7 @@ internal sealed class SnapshotRetentionTools(
             handle.Vmid,
             cancellationToken
         );
-        List<ManagedSnapshotEntity> existing = [];
+        List<ManagedSnapshot> existing = [];
         foreach (var record in recorded.Where(r => r.Vmid == handle.Vmid))
         {
             if (snapshots.Any(s => s.Name == record.Name && s.SnapTime == record.SnapTime))
@@ -251,7 +251,7 @@ internal sealed class SnapshotRetentionTools(
 
     private async Task<string?> DeleteAsync(
         GuestHandle handle,
-        List<ManagedSnapshotEntity> snapshots,
+        List<ManagedSnapshot> snapshots,
         ToolRun run,
         CancellationToken cancellationToken
     )

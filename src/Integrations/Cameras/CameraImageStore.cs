@@ -1,7 +1,7 @@
 using System.Data.Common;
 using System.Text.Json;
+using Dapper;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Integrations.Cameras;
 
@@ -11,7 +11,7 @@ namespace Jarvis.Integrations.Cameras;
 /// </summary>
 internal sealed class CameraImageStore(
     AppDb db,
-    CameraSettingsStore settings,
+    Documents<CameraRules> cameraRules,
     TimeProvider time,
     WorkerSupervisor supervisor
 ) : PeriodicWorker(supervisor, "camera image cleanup")
@@ -32,18 +32,15 @@ internal sealed class CameraImageStore(
     public async Task<string> SaveAsync(string id, byte[] jpeg, CancellationToken cancellationToken)
     {
         await db.WriteAsync(
-            context =>
-            {
-                context.Upsert(
-                    new CameraImageEntity
-                    {
-                        Id = id,
-                        At = time.GetUtcNow(),
-                        Jpeg = jpeg,
-                    }
-                );
-                context.Set<CameraImageEntity>().OrderByDescending(e => e.At).Skip(MaxImages).ExecuteDelete();
-            },
+            connection =>
+                connection.Execute(
+                    """
+                    INSERT OR REPLACE INTO camera_pictures (id, at, jpeg) VALUES (@id, @at, @jpeg);
+                    DELETE FROM camera_pictures
+                    WHERE id IN (SELECT id FROM camera_pictures ORDER BY at DESC LIMIT -1 OFFSET @max)
+                    """,
+                    new { id, at = time.GetUtcNow(), jpeg = (object)jpeg, max = MaxImages }
+                ),
             cancellationToken
         );
         _hasImages = true;
@@ -53,7 +50,11 @@ internal sealed class CameraImageStore(
 
     /// <exception cref="DbException">The database cannot be read.</exception>
     public Task<byte[]?> FindAsync(string id, CancellationToken cancellationToken) =>
-        db.ReadAsync(context => context.Find<CameraImageEntity>(id)?.Jpeg, cancellationToken);
+        db.ReadAsync(
+            connection =>
+                connection.QueryFirstOrDefault<byte[]>("SELECT jpeg FROM camera_pictures WHERE id = @id", new { id }),
+            cancellationToken
+        );
 
     /// <summary>
     /// Returns the image that a tool result refers to, for an external client. The client's model is unknown, so the
@@ -78,7 +79,7 @@ internal sealed class CameraImageStore(
         var camera = JsonFields.GetString(result, "camera") ?? "";
         try
         {
-            return (await settings.GetRulesAsync(cancellationToken)).Cloud.Contains(camera)
+            return (await cameraRules.GetAsync(cancellationToken)).Cloud.Contains(camera)
                 ? (await FindAsync(path[Root.Length..^Extension.Length], cancellationToken), null)
                 : (
                     null,
@@ -102,10 +103,10 @@ internal sealed class CameraImageStore(
     {
         var cutoff = time.GetUtcNow() - Retention;
         await db.WriteAsync(
-            context =>
+            connection =>
             {
-                context.Set<CameraImageEntity>().Where(e => e.At < cutoff).ExecuteDelete();
-                _hasImages = context.Set<CameraImageEntity>().Any();
+                connection.Execute("DELETE FROM camera_pictures WHERE at < @cutoff", new { cutoff });
+                _hasImages = connection.ExecuteScalar<bool>("SELECT EXISTS (SELECT 1 FROM camera_pictures)");
             },
             cancellationToken
         );

@@ -74,7 +74,10 @@ public sealed class ClusterOptions : IValidatableObject
 
     internal string? LearnedPublicNames { get; init; }
 
-    /// <summary>Reads <see cref="TokenFile"/>. The token of a cluster that was added in the dashboard is encrypted.</summary>
+    /// <summary>Whether the token was entered in the dashboard, and so has no file of its own.</summary>
+    internal bool IsTokenStored { get; init; }
+
+    /// <summary>Reads <see cref="TokenFile"/>, or returns the stored token.</summary>
     internal Func<string, string> ReadTokenFile { get; init; } = TextFile.Read;
 
     /// <summary>The token ID without the secret, for commands that grant privileges.</summary>

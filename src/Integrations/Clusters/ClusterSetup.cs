@@ -1,3 +1,4 @@
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Demo;
 using Microsoft.Extensions.Options;
@@ -37,8 +38,9 @@ internal static class ClusterSetup
             .AddSingleton<ScopeMatcher>()
             .AddSingleton<IScopeMatcher, ScopeMatcher>()
             .AddSingleton<ReferenceService>()
+            .AddConnections(ClusterStore.Kind)
+            .AddDocuments(ClusterStore.PausedKind)
             .AddSingleton<ClusterStore>()
-            .AddSingleton<TokenFiles>()
             .AddSingleton<ClusterConnectionTester>();
         builder
             .Services.AddSingleton<ClusterMeters>()
@@ -66,7 +68,8 @@ internal static class ClusterSetup
             .AddSingleton<HaReplicaReader>()
             .AddSingleton<CephLocator>()
             .AddSingleton<UncheckedItems>()
-            .AddClusterData<SettingFamilies>()
+            .AddDocuments(SettingFamilies.Kind)
+            .AddSingleton<SettingFamilies>()
             .AddSingleton<WriteAccess>();
         builder
             .Services.AddSingleton<ClusterRepository>()

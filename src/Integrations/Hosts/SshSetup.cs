@@ -28,7 +28,8 @@ internal static class SshSetup
             return files is { Roots: [], Closed: [] } ? PathPolicy.Usual : new PathPolicy(files.Roots, files.Closed);
         });
         builder
-            .Services.AddClusterData<HostKeyStore>()
+            .Services.AddDocuments(HostKeyStore.Kind)
+            .AddClusterData<HostKeyStore>()
             .AddSingleton<SshAccessStore>()
             .AddSingleton<IIntegrationStatus, SshIntegrationStatus>()
             .AddSingleton<INodeDirectory, ClusterNodeDirectory>()

@@ -134,6 +134,7 @@ public sealed record AppDiscoveryRequest(
 /// <param name="Guests">The number of guests that the selector matches.</param>
 /// <param name="CheckImages">Whether registries are asked for image updates.</param>
 /// <param name="LogsForViewers">Whether viewers can read app logs.</param>
+/// <param name="Version">The version of the settings, for <c>If-Match</c>.</param>
 public sealed record ClusterAppDiscovery(
     string Cluster,
     bool Enabled,
@@ -142,7 +143,8 @@ public sealed record ClusterAppDiscovery(
     int VmIntervalMinutes,
     int Guests,
     bool CheckImages,
-    bool LogsForViewers
+    bool LogsForViewers,
+    long Version
 );
 
 /// <summary>A cluster for which discovery is on.</summary>

@@ -12,8 +12,6 @@ namespace Jarvis.Maintenance.Apps;
 /// <summary>The <c>/api/apps</c> endpoints.</summary>
 internal static class AppsApi
 {
-    private const int MaxSelectorTextLength = 100;
-
     public static void MapAppsApi(this IEndpointRouteBuilder app)
     {
         var apps = app.MapGroup("/api/apps")
@@ -133,13 +131,15 @@ internal static class AppsApi
     private static async Task<Ok<AppDiscoveryStatus>> GetSettingsAsync(
         LiveClusters clusters,
         AppDiscoveryStore store,
+        Documents<StoredAppDiscovery> documents,
         CancellationToken cancellationToken
     )
     {
-        await store.LoadAsync(cancellationToken);
+        var stored = await documents.ListVersionedAsync(DocumentFilter.All, cancellationToken);
         var rows =
             from cluster in clusters.All
-            let settings = store.Get(cluster.Key)
+            let document = stored.Find(document => document.Value.Cluster == cluster.Key)
+            let settings = (document?.Value ?? documents.FindDefault(cluster.Key)!).Settings
             select new ClusterAppDiscovery(
                 cluster.Key,
                 settings.Enabled,
@@ -148,7 +148,8 @@ internal static class AppsApi
                 (int)store.GetVmInterval(cluster).TotalMinutes,
                 cluster.Current.View.Guests.Count(settings.Matches),
                 settings.CheckImages,
-                settings.LogsForViewers
+                settings.LogsForViewers,
+                document?.Version ?? 0
             );
         return TypedResults.Ok(new AppDiscoveryStatus(GuestInspector.Statement, GuestInspector.Script, [.. rows]));
     }
@@ -157,6 +158,8 @@ internal static class AppsApi
         AppDiscoveryRequest request,
         LiveClusters clusters,
         AppDiscoveryStore store,
+        Documents<StoredAppDiscovery> documents,
+        VersionHeaders versions,
         EventLog events,
         ClaimsPrincipal user,
         ICallerResolver callers,
@@ -177,20 +180,32 @@ internal static class AppsApi
             return lookup.Error!.ToProblem();
         }
 
-        if (Validate(request, cluster.Current.View) is { } error)
-        {
-            return ApiError.BadRequest("APPS_SETTINGS", error).ToProblem();
-        }
-
-        await store.LoadAsync(cancellationToken);
-        var settings = new AppDiscoverySettings(
+        var entered = new AppDiscoverySettings(
             request.Enabled,
             request.Selector,
             request.IntervalMinutes,
-            request.CheckImages,
-            request.LogsForViewers ?? store.Get(cluster.Key).LogsForViewers
+            request.CheckImages
         );
-        await store.SaveAsync(cluster.Key, settings, cancellationToken);
+        if ((entered.Validate() ?? FindUnknownGuests(entered, cluster.Current.View)) is { } error)
+        {
+            return error.ToProblem();
+        }
+
+        var saved = await documents.EditAsync(
+            cluster.Key,
+            versions.IfMatch,
+            loaded => new StoredAppDiscovery(
+                cluster.Key,
+                entered with { LogsForViewers = request.LogsForViewers ?? loaded.Settings.LogsForViewers }
+            ),
+            cancellationToken
+        );
+        if (saved.Failed)
+        {
+            return saved.Error.ToProblem();
+        }
+
+        var settings = versions.SendETag(saved.Value).Settings;
         var guests = settings.Selector is null
             ? "all guests"
             : Plural.Format(cluster.Current.View.Guests.Count(settings.Matches), "guest");
@@ -208,36 +223,22 @@ internal static class AppsApi
                 Data = JsonElement.Parse(AppJson.Serialize(settings)),
             }
         );
-        return await GetSettingsAsync(clusters, store, cancellationToken);
+        return await GetSettingsAsync(clusters, store, documents, cancellationToken);
     }
 
-    private static string? Validate(AppDiscoveryRequest request, ClusterView cluster)
+    private static ApiError? FindUnknownGuests(AppDiscoverySettings settings, ClusterView cluster)
     {
-        if (request.IntervalMinutes is < 1 or > AppDiscoverySettings.MaxIntervalMinutes)
-        {
-            return $"The interval must be 1 to {AppDiscoverySettings.MaxIntervalMinutes} minutes.";
-        }
-
-        // Turning discovery off must work, whatever has become of the selected guests.
-        if (!request.Enabled || request.Selector is not { } selector)
+        if (!settings.Enabled || settings.Selector?.Names is not { } names)
         {
             return null;
         }
 
-        if (selector == new GuestSelector() || selector.Names?.Count == 0)
-        {
-            return "The selection is empty. Specify a node, tag, pool or names, or omit it for all guests.";
-        }
-
-        if (new[] { selector.Tag, selector.Pool }.Any(text => text?.Length is 0 or > MaxSelectorTextLength))
-        {
-            return $"A tag or pool must have 1 to {MaxSelectorTextLength} characters.";
-        }
-
-        var unknown = (selector.Names ?? [])
+        var unknown = names
             .Where(name => !cluster.Guests.Any(new GuestSelector(Names: [name]).Matches))
             .Select(name => name.ToString())
             .ToList();
-        return unknown.Count == 0 ? null : $"There is no guest {NameList.Format(unknown, 5)}.";
+        return unknown.Count == 0
+            ? null
+            : AppDiscoverySettings.CreateError($"There is no guest {NameList.Format(unknown, 5)}.");
     }
 }

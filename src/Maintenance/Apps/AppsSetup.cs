@@ -9,8 +9,12 @@ internal static class AppsSetup
 {
     public static void AddApps(this IHostApplicationBuilder builder) =>
         builder
-            .Services.AddClusterData<AppDiscoveryStore>()
-            .AddGuestData<AppDiscoveryStore>()
+            .Services.AddDocuments(
+                AppDiscoveryStore.Kind,
+                (services, cluster) =>
+                    AppDiscoveryStore.CreateDefault(services.GetRequiredService<SimulatedHosts>(), cluster)
+            )
+            .AddClusterData<AppDiscoveryStore>()
             .AddSingleton<IIntegrationStatus>(s => s.GetRequiredService<AppDiscoveryStore>())
             .AddSingleton<GuestAppsStore>()
             .AddClusterData<AppInventory>()
@@ -33,7 +37,6 @@ internal static class AppsSetup
             .AddSingleton<IGuestContentSource>(s => s.GetRequiredService<AppNameSource>())
             .AddSingleton<ICheckTrial, CheckTrial>()
             .AddSingleton<CheckSuggester>()
-            .AddSingleton<AppIncidentUpdater>()
             .AddWorker<AppAlertWorker>()
             .AddWorker<AppDiscoveryWorker>();
 }

@@ -73,6 +73,7 @@ internal static class PowerApi
         string? cluster,
         LiveClusters clusters,
         PowerService power,
+        VersionHeaders versions,
         CancellationToken cancellationToken
     )
     {
@@ -83,7 +84,13 @@ internal static class PowerApi
         }
 
         var (readiness, error) = await power.GetReadinessAsync(match, cancellationToken);
-        return readiness is null ? error!.ToProblem() : TypedResults.Ok(readiness);
+        if (readiness is null)
+        {
+            return error!.ToProblem();
+        }
+
+        versions.SendETag(readiness.Version);
+        return TypedResults.Ok(readiness);
     }
 
     private static async Task<Results<Ok<List<ProtectedResource>>, ProblemHttpResult>> ListProtectedAsync(
@@ -108,8 +115,12 @@ internal static class PowerApi
         ShutdownSettings settings,
         LiveClusters clusters,
         PowerService power,
+        VersionHeaders versions,
         ClaimsPrincipal user
-    ) => ChangeAsync(clusters, cluster, match => power.SaveShutdownSettingsAsync(match, settings, user.Identity?.Name));
+    ) =>
+        ChangeAsync(clusters, cluster, match =>
+            power.SaveShutdownSettingsAsync(match, settings, versions.IfMatch, user.Identity?.Name)
+        );
 
     private static Task<Results<NoContent, ProblemHttpResult>> SetModeAsync(
         string? cluster,

@@ -59,6 +59,9 @@ public sealed record PowerReadiness
 
     /// <summary>Whether some guests are not read yet, so that their stages can be wrong. The next request reads more.</summary>
     public bool IsPending { get; init; }
+
+    /// <summary>The version of <see cref="Settings"/>, for <c>If-Match</c>.</summary>
+    public long Version { get; init; }
 }
 
 public sealed record PowerPlanModeRequest([property: JsonRequired] PowerPlanMode Mode);

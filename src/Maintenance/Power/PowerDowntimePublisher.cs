@@ -38,7 +38,7 @@ internal sealed class PowerDowntimePublisher(
     /// <summary>Runs before polling starts, so that a cluster that is still off raises no alert after a restart.</summary>
     public Task StartingAsync(CancellationToken cancellationToken)
     {
-        sequences.Changed += Publish;
+        sequences.Changed += _ => Publish();
         settings.Changed += _ => Publish();
         runs.Changed += Publish;
         _ = clusters.Subscribe(_ => Publish());

@@ -8,6 +8,7 @@ namespace Jarvis.Maintenance.Power;
 /// <summary>Reads and changes a cluster's power settings for the Power page. Tools do everything that changes a cluster.</summary>
 internal sealed class PowerService(
     PowerSettingsStore store,
+    Documents<PowerSettings> documents,
     PowerSequenceStore sequences,
     LongRunTracker runs,
     ShutdownSurveyor surveyor,
@@ -19,12 +20,6 @@ internal sealed class PowerService(
     TimeProvider time
 )
 {
-    [Limit("Shortest guest timeout that you can set in the shutdown order")]
-    private const int MinTimeoutSeconds = 10;
-
-    [Limit("Longest guest timeout that you can set in the shutdown order")]
-    private const int MaxTimeoutSeconds = 1800;
-
     private static ApiError NoPlan { get; } = ApiError.NotFound("POWER_PLAN_UNKNOWN", "The cluster has no power plan.");
 
     public async Task<PowerOverview> GetOverviewAsync(LiveCluster cluster, CancellationToken cancellationToken)
@@ -82,7 +77,7 @@ internal sealed class PowerService(
         }
 
         await upses.LoadAsync(cancellationToken);
-        var settings = await store.GetAsync(cluster.Key, cancellationToken);
+        var (settings, version) = await documents.GetVersionedAsync(cluster.Key, cancellationToken);
         var nodes = ShutdownPlanner.GetRunningNodes(cluster);
         var survey = await surveyor.PreviewAsync(cluster, nodes, isOnBattery: false, cancellationToken);
         var (expected, max) = ShutdownOrder.Estimate(survey.Guests, ShutdownPlanner.HasHaGuests(cluster, nodes));
@@ -110,18 +105,34 @@ internal sealed class PowerService(
             Wake = WakeAdvice.Create(survey),
             Warnings = warnings,
             IsPending = survey.IsPending,
+            Version = version,
         };
     }
 
     /// <summary>Returns the error, or null.</summary>
-    public async Task<ApiError?> SaveShutdownSettingsAsync(LiveCluster cluster, ShutdownSettings settings, string? user)
+    public async Task<ApiError?> SaveShutdownSettingsAsync(
+        LiveCluster cluster,
+        ShutdownSettings settings,
+        long? version,
+        string? user
+    )
     {
-        if (Validate(cluster, settings) is { } problem)
+        if ((settings.Validate() ?? FindUnknownGuest(cluster, settings)) is { } error)
         {
-            return ApiError.BadRequest("POWER_ORDER_INVALID", problem);
+            return error;
         }
 
-        await store.UpdateAsync(cluster.Key, current => current with { Shutdown = settings });
+        var saved = await documents.EditAsync(
+            cluster.Key,
+            version,
+            loaded => loaded with { Shutdown = settings },
+            CancellationToken.None
+        );
+        if (saved.Failed)
+        {
+            return saved.Error;
+        }
+
         reporter.PublishChange(cluster.Key, user, $"Changed the shutdown order of {cluster.Entry.Name}.");
         return null;
     }
@@ -208,29 +219,9 @@ internal sealed class PowerService(
         return null;
     }
 
-    private static string? Validate(LiveCluster cluster, ShutdownSettings settings)
+    private static ApiError? FindUnknownGuest(LiveCluster cluster, ShutdownSettings settings)
     {
-        if (settings.TimeoutSeconds is < MinTimeoutSeconds or > MaxTimeoutSeconds)
-        {
-            return $"The timeout must be {MinTimeoutSeconds} to {MaxTimeoutSeconds} seconds.";
-        }
-
-        if (settings.Stages?.Any(stage => stage is null or { Count: 0 }) is true)
-        {
-            return "Each stage needs at least one guest.";
-        }
-
         var vmids = settings.Stages?.SelectMany(stage => stage).ToList() ?? [];
-        if (vmids.Distinct().Count() < vmids.Count)
-        {
-            return "A guest can be in only one stage.";
-        }
-
-        if (settings is { JarvisGuest: not null, JarvisOutside: true })
-        {
-            return "Jarvis cannot run both in a guest and outside the cluster.";
-        }
-
         if (settings.JarvisGuest is { } own)
         {
             vmids.Add(own);
@@ -238,7 +229,7 @@ internal sealed class PowerService(
 
         return vmids
             .Where(vmid => cluster.Current.Guest(vmid) is null)
-            .Select(vmid => $"{cluster.Entry.Name} has no guest {vmid}.")
+            .Select(vmid => ShutdownSettings.CreateError($"{cluster.Entry.Name} has no guest {vmid}."))
             .FirstOrDefault();
     }
 

@@ -24,6 +24,7 @@ internal sealed class PowerSettingsStore(Documents<PowerSettings> documents) : I
     {
         Id = settings => settings.Cluster,
         Default = cluster => new(cluster, new()),
+        Validate = settings => settings.Shutdown.Validate(),
         IsEditable = true,
         Cluster = settings => settings.Cluster,
         ClusterLabel = "The power plan and the shutdown order",

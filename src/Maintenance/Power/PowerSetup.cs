@@ -8,7 +8,8 @@ internal static class PowerSetup
     public static IHostApplicationBuilder AddPower(this IHostApplicationBuilder builder)
     {
         builder
-            .Services.AddClusterData<PowerSequenceStore>()
+            .Services.AddDocuments(PowerSequenceStore.Kind)
+            .AddSingleton<PowerSequenceStore>()
             .AddDocuments(PowerSettingsStore.Kind)
             .AddAccountData<PowerSettingsStore>()
             .AddSingleton<PowerSessionServices>()

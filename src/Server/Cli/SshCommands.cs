@@ -37,6 +37,11 @@ internal static class SshCommands
                     return await FailAsync(args, $"{cluster} has no SSH key. Run 'jarvis ssh setup {cluster}' first.");
                 }
 
+                if (OfflineAppDb.NeedsMigration(data))
+                {
+                    return await FailAsync(args, $"{data.Path} has the format of an earlier release. Start the server once.");
+                }
+
                 var input = new char[MaxInputLength];
                 var length = args.Console.Input() is { } reader
                     ? await reader.ReadBlockAsync(input, cancellationToken)
@@ -83,16 +88,17 @@ internal static class SshCommands
             using var folderLock = data.AcquireLock();
             using var changeLock = await data.LockForChangeAsync(cancellationToken);
             var configured = configuration.GetSection("Clusters").GetChildren().Select(entry => entry["Key"]);
-            var added = ClusterStore.ReadFrom(data).Added.Select(entry => entry.Key);
+            var protector = SecretsSetup.CreateProtector(configuration);
+            var added = ClusterStore.ReadFrom(data, protector).Added.Select(entry => entry.Key);
             return configured.Concat(added).Contains(cluster, StringComparer.Ordinal)
-                ? await action(cluster, new(SecretsSetup.CreateProtector(configuration)), data)
+                ? await action(cluster, new(protector), data)
                 : await FailAsync(args, $"no cluster has the key '{cluster}'.");
         }
         catch (OptionsValidationException)
         {
             return await FailAsync(args, $"a server is using {data.Path}. Stop it, or use Settings → SSH.");
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or DbException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or DbException or SchemaTooNewException)
         {
             return await FailAsync(args, e.Message);
         }

@@ -5,7 +5,6 @@ using System.IO.Compression;
 using System.Text.Json;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
-using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Integrations.Clusters;
 
@@ -280,10 +279,7 @@ internal sealed partial class ClusterStateHistory(
 
     /// <summary>Deletes the snapshots that are older than the given time.</summary>
     public Task DeleteOlderThanAsync(DateTimeOffset cutoff, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context => context.Set<ClusterSnapshotEntity>().Where(e => e.At < cutoff).ExecuteDelete(),
-            cancellationToken
-        );
+        db.WriteAsync(connection => ClusterSnapshotTable.DeleteOlderThan(connection, cutoff), cancellationToken);
 
     /// <summary>A guest whose name is unknown is recorded with its VMID as the name.</summary>
     private static bool IsName([NotNullWhen(true)] string? name, int vmid) =>
@@ -296,16 +292,7 @@ internal sealed partial class ClusterStateHistory(
             var eventId = await appendEvent;
             var state = Compress(StateBaseline.Serialize(view, withNames: true));
             await db.WriteAsync(
-                context =>
-                    context.Upsert(
-                        new ClusterSnapshotEntity
-                        {
-                            Cluster = view.Key,
-                            EventId = eventId,
-                            At = clock.GetUtcNow(),
-                            State = state,
-                        }
-                    ),
+                connection => ClusterSnapshotTable.Save(connection, view.Key, new(eventId, clock.GetUtcNow(), state)),
                 CancellationToken.None
             );
         }
@@ -328,16 +315,10 @@ internal sealed partial class ClusterStateHistory(
         try
         {
             var row = await db.ReadAsync(
-                context =>
-                    context
-                        .Set<ClusterSnapshotEntity>()
-                        .Where(e => e.Cluster == cluster && e.At <= at)
-                        .OrderByDescending(e => e.At)
-                        .ThenByDescending(e => e.EventId)
-                        .FirstOrDefault(),
+                connection => ClusterSnapshotTable.FindLatest(connection, cluster, at),
                 cancellationToken
             );
-            return row is null ? null : (row.EventId, row.At, Decompress(row.State));
+            return row is null ? null : (row.Event, row.At, Decompress(row.State));
         }
         catch (DbException)
         {

@@ -1,8 +1,9 @@
 using System.Data.Common;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Dapper;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Integrations.Clusters;
 
@@ -16,7 +17,10 @@ internal sealed class VmidRecordStore(AppDb db) : IClusterData
     public async Task<List<VmidRecord>> ListAsync(string cluster, CancellationToken cancellationToken)
     {
         var documents = await db.ReadAsync(
-            context => Select(context, cluster).Select(e => e.Document).ToList(),
+            connection =>
+                connection
+                    .Query<string>("SELECT document FROM vmid_records WHERE cluster = @cluster", new { cluster })
+                    .ToList(),
             cancellationToken
         );
         return documents.ConvertAll(text => JsonSerializer.Deserialize(text, VmidRecordJson.Default.VmidRecord)!);
@@ -24,26 +28,27 @@ internal sealed class VmidRecordStore(AppDb db) : IClusterData
 
     public Task SaveAsync(string cluster, List<VmidRecord> records, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                var vmids = records.ConvertAll(record => record.Vmid);
-                Select(context, cluster).Where(e => EF.Parameter(vmids).Contains(e.Vmid)).ExecuteDelete();
-                context.AddRange(
-                    records.Select(record => new VmidRecordEntity
-                    {
-                        Cluster = cluster,
-                        Vmid = record.Vmid,
-                        Document = JsonSerializer.Serialize(record, VmidRecordJson.Default.VmidRecord),
-                    })
-                );
+                foreach (var record in records)
+                {
+                    connection.Execute(
+                        """
+                        INSERT INTO vmid_records (cluster, vmid, document) VALUES (@cluster, @Vmid, @document)
+                        ON CONFLICT (cluster, vmid) DO UPDATE SET document = @document
+                        """,
+                        new { cluster, record.Vmid, document = Serialize(record) }
+                    );
+                }
             },
             cancellationToken
         );
 
-    public void DeleteRows(AppDbContext context, string key) => Select(context, key).ExecuteDelete();
+    public void DeleteRows(SqliteConnection connection, string key) =>
+        connection.Execute("DELETE FROM vmid_records WHERE cluster = @key", new { key });
 
-    private static IQueryable<VmidRecordEntity> Select(AppDbContext context, string cluster) =>
-        context.Set<VmidRecordEntity>().Where(e => e.Cluster == cluster);
+    private static string Serialize(VmidRecord record) =>
+        JsonSerializer.Serialize(record, VmidRecordJson.Default.VmidRecord);
 }
 
 [JsonSourceGenerationOptions(

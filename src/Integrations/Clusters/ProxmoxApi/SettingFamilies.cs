@@ -1,17 +1,27 @@
 using System.Data.Common;
+using System.Text.Json;
+using System.Text.Json.Serialization;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Integrations.Clusters;
 
-/// <summary>Stores which families of settings Jarvis may change. All start off, except in the demo.</summary>
-internal sealed class SettingFamilies(AppDb db) : IClusterData
-{
-    string? IClusterData.Description => null;
+/// <summary>An administrator's choice for one family of settings in one cluster.</summary>
+internal sealed record SettingFamilyChoice(string Cluster, SettingFamily Family, bool IsEnabled);
 
-    // Consent for one cluster must not pass to another with the same key.
-    bool IClusterData.IsDeletedOnAdd => true;
+/// <summary>Stores which families of settings Jarvis may change. All start off, except in the demo.</summary>
+internal sealed class SettingFamilies(Documents<SettingFamilyChoice> choices)
+{
+    public static readonly DocumentKind<SettingFamilyChoice> Kind = new(
+        "setting-family",
+        SettingFamilyJson.Default.SettingFamilyChoice
+    )
+    {
+        Id = choice => GetId(choice.Cluster, choice.Family),
+        Cluster = choice => choice.Cluster,
+        // Consent for one cluster must not pass to another with the same key.
+        IsDeletedOnAdd = true,
+    };
 
     public static string GetTitle(SettingFamily family) =>
         family switch
@@ -62,36 +72,20 @@ internal sealed class SettingFamilies(AppDb db) : IClusterData
     }
 
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public Task<bool> IsEnabledAsync(LiveCluster cluster, SettingFamily family, CancellationToken cancellationToken)
-    {
-        var (key, name) = (cluster.Key, family.ToString());
-        return db.ReadAsync(
-            context =>
-                context
-                    .Set<SettingFamilyEntity>()
-                    .FirstOrDefault(row => row.Cluster == key && row.Family == name)
-                    ?.IsEnabled
-                ?? cluster.Entry.IsDemo,
-            cancellationToken
-        );
-    }
+    public async Task<bool> IsEnabledAsync(
+        LiveCluster cluster,
+        SettingFamily family,
+        CancellationToken cancellationToken
+    ) => (await choices.FindAsync(GetId(cluster.Key, family), cancellationToken))?.IsEnabled ?? cluster.Entry.IsDemo;
 
     /// <summary>Only for an administrator's request. No tool may call it.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
     public Task SaveAsync(string cluster, SettingFamily family, bool isEnabled, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
-                context.Upsert(
-                    new SettingFamilyEntity
-                    {
-                        Cluster = cluster,
-                        Family = family.ToString(),
-                        IsEnabled = isEnabled,
-                    }
-                ),
-            cancellationToken
-        );
+        choices.SaveAsync(new(cluster, family, isEnabled), cancellationToken);
 
-    void IClusterData.DeleteRows(AppDbContext context, string key) =>
-        context.Set<SettingFamilyEntity>().Where(row => row.Cluster == key).ExecuteDelete();
+    private static string GetId(string cluster, SettingFamily family) => $"{cluster}/{family}";
 }
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
+[JsonSerializable(typeof(SettingFamilyChoice))]
+internal sealed partial class SettingFamilyJson : JsonSerializerContext;

@@ -13,7 +13,6 @@ internal sealed class ClusterActivator(
     ClusterClients clients,
     PollerSupervisor pollers,
     ClusterRepository repository,
-    TokenFiles tokens,
     DemoSimulator demo,
     IOptions<DemoOptions> demoOptions,
     DataFolder folder,
@@ -82,7 +81,7 @@ internal sealed class ClusterActivator(
         await pollers.StopAsync(cluster);
         if (reconnect is not null)
         {
-            clients.Open(cluster, reconnect.ToOptions(tokens));
+            clients.Open(cluster, reconnect.ToOptions());
         }
 
         cluster.SetEntry(entry);

@@ -67,7 +67,7 @@ internal sealed partial class ClusterCleanup(
     {
         foreach (var item in items)
         {
-            await TryAsync(() => db.WriteAsync(context => item.DeleteRows(context, key), CancellationToken.None));
+            await TryAsync(() => db.WriteAsync(connection => item.DeleteRows(connection, key), CancellationToken.None));
             await TryAsync(() => item.OnDeletedAsync(key));
         }
 

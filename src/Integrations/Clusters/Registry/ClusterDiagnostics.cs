@@ -109,6 +109,11 @@ internal static class ClusterDiagnostics
             clock ?? TimeProvider.System
         );
 
+    private static string DescribeTokenReplacement(ClusterOptions options) =>
+        options.IsTokenStored
+            ? "enter the full token under Settings → Clusters"
+            : $"write the full token to {options.TokenFile}";
+
     private static string SuggestFix(ProxmoxException e, ClusterOptions options) =>
         e.Kind switch
         {
@@ -117,7 +122,7 @@ internal static class ClusterDiagnostics
                     + $"-fingerprint -sha256), then add {fingerprint} to the cluster's Fingerprints, or enter it as the new "
                     + $"fingerprint on the clusters page",
             ProxmoxFailure.Unauthorized => $"Proxmox does not accept the token; check it with: "
-                + $"{PveumCommands.ListTokens(options.TokenId)}; write the full token to {options.TokenFile}, or "
+                + $"{PveumCommands.ListTokens(options.TokenId)}; {DescribeTokenReplacement(options)}, or "
                 + $"create {PrivilegeCatalog.TokenId} as docs/guide/privileges.md describes",
             ProxmoxFailure.Forbidden => PveumCommands.Grant(PveumCommands.AuditorRole, options.TokenId),
             _ => "check the address, the port (8006) and any firewall, and that pveproxy is running",

@@ -14,7 +14,6 @@ internal sealed partial class ClusterLoader(
     LiveClusters live,
     PollerSupervisor pollers,
     ClusterStore store,
-    TokenFiles tokens,
     IOptions<DemoOptions> demoOptions,
     ILogger<ClusterLoader> log,
     WorkerSupervisor supervisor
@@ -67,7 +66,6 @@ internal sealed partial class ClusterLoader(
         try
         {
             var (added, paused) = await store.ReadAsync(cancellationToken);
-            tokens.DeleteTempFiles();
             foreach (var options in configured)
             {
                 var cluster = activator.Register(options, ClusterOrigin.Configuration, paused.Contains(options.Key));
@@ -111,7 +109,7 @@ internal sealed partial class ClusterLoader(
             }
 
             var options = cluster.Scenario is null
-                ? cluster.ToOptions(tokens)
+                ? cluster.ToOptions()
                 : await activator.StartDemoAsync(cluster, cancellationToken);
             activator.Register(cluster, options);
         }

@@ -12,7 +12,7 @@ internal sealed class ClusterRegistry(
     ClusterActivator activator,
     ClusterConnectionTester connectionTester,
     ConnectionChangeVerifier changeVerifier,
-    TokenFiles tokens,
+    ClusterStore store,
     ClusterCleanup cleanup,
     ClusterClients clients,
     ReferenceService references,
@@ -64,18 +64,19 @@ internal sealed class ClusterRegistry(
                     LearnedFingerprints = connection.Fingerprints,
                     LearnedCaPem = connection.CaPem,
                     LearnedPublicNames = connection.PublicNames,
+                    Token = new(ClusterConnectionTester.NormalizeToken(request.Token), version: 0),
                 };
                 try
                 {
                     // From here on, the change completes even if the request is cancelled.
-                    await repository.AddAsync(cluster, request.Token);
+                    await repository.SaveAsync(cluster);
                 }
                 catch (Exception e) when (ClusterRepository.IsStorageException(e))
                 {
                     return repository.ToApiError(e);
                 }
 
-                return await CompleteAddAsync(cluster, cluster.ToOptions(tokens), actor);
+                return await CompleteAddAsync(cluster, cluster.ToOptions(), actor);
             },
             cancellationToken
         );
@@ -120,6 +121,7 @@ internal sealed class ClusterRegistry(
     public Task<Result<LiveCluster, ApiError>> ChangeAsync(
         string key,
         ChangeClusterRequest change,
+        long? version,
         string actor,
         CancellationToken cancellationToken
     ) =>
@@ -146,7 +148,13 @@ internal sealed class ClusterRegistry(
 
                 try
                 {
-                    return await ApplyChangeAsync(cluster, change, actor, cancellationToken);
+                    var merged = store.Merge(key, change, version);
+                    if (merged.Failed)
+                    {
+                        return merged.Error;
+                    }
+
+                    return await ApplyChangeAsync(cluster, merged.Value, actor, cancellationToken);
                 }
                 catch (Exception e) when (ClusterRepository.IsStorageException(e))
                 {
@@ -184,13 +192,14 @@ internal sealed class ClusterRegistry(
                 var data = cleanup.Select(options);
                 try
                 {
-                    await repository.RemoveAsync(stored, data, () => activator.StopPollingAsync(cluster));
+                    await repository.RemoveAsync(key, data);
                 }
                 catch (Exception e) when (ClusterRepository.IsStorageException(e))
                 {
                     return repository.ToApiError(e);
                 }
 
+                await activator.StopPollingAsync(cluster);
                 activator.Unregister(cluster);
                 await cleanup.DeleteAsync(key, data);
                 await references.ReleaseAsync(ReferenceKind.Cluster, key);
@@ -298,7 +307,7 @@ internal sealed class ClusterRegistry(
             next = next! with { Name = NameOrDefault(change.Name, cluster.Key) };
         }
 
-        // Saving only the name would overwrite the readable rest of the damaged row.
+        // Saving only the name would overwrite the readable rest of the damaged settings.
         if (next?.LoadError is { } damage && change.ChangesSettings)
         {
             return ApiError.Conflict(
@@ -309,7 +318,7 @@ internal sealed class ClusterRegistry(
         }
 
         bool? paused = change.Paused is { } requested && requested != cluster.Entry.Paused ? requested : null;
-        await repository.SaveChangeAsync(cluster.Key, next == before ? null : next, change.Token, paused);
+        await repository.SaveChangeAsync(cluster.Key, next == before ? null : next, paused);
 
         var entry = cluster.Entry with
         {

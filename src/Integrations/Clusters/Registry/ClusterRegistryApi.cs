@@ -78,22 +78,39 @@ internal static class ClusterRegistryApi
     private static Results<Ok<ClusterSettings>, ProblemHttpResult> GetSettings(
         string key,
         LiveClusters clusters,
-        ClusterClients clients
-    ) => clusters.Find(key) is { } cluster ? TypedResults.Ok(ToSettings(cluster, clients)) : UnknownCluster(key);
+        ClusterClients clients,
+        ClusterStore store,
+        VersionHeaders versions
+    )
+    {
+        if (clusters.Find(key) is not { } cluster)
+        {
+            return UnknownCluster(key);
+        }
+
+        versions.SendETag(store.GetVersion(key));
+        return TypedResults.Ok(ToSettings(cluster, clients));
+    }
 
     private static async Task<Results<Ok<ClusterSettings>, ProblemHttpResult>> ChangeAsync(
         string key,
         ChangeClusterRequest request,
         ClusterRegistry registry,
         ClusterClients clients,
+        ClusterStore store,
+        VersionHeaders versions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
     {
-        var changed = await registry.ChangeAsync(key, request, GetUserName(user), cancellationToken);
-        return changed.Value is { } cluster
-            ? TypedResults.Ok(ToSettings(cluster, clients))
-            : changed.Error!.ToProblem();
+        var changed = await registry.ChangeAsync(key, request, versions.IfMatch, GetUserName(user), cancellationToken);
+        if (changed.Failed)
+        {
+            return changed.Error.ToProblem();
+        }
+
+        versions.SendETag(store.GetVersion(key));
+        return TypedResults.Ok(ToSettings(changed.Value, clients));
     }
 
     private static Results<Ok<ClusterRemoval>, ProblemHttpResult> GetRemoval(

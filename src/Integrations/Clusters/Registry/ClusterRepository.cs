@@ -4,13 +4,11 @@ using Jarvis.Platform.Core;
 namespace Jarvis.Integrations.Clusters;
 
 /// <summary>
-/// The clusters that users added, kept consistent between memory, the database and the token files. Callers read and
+/// The clusters that users added, kept consistent between memory and the database. Callers read and
 /// change them only inside <see cref="WithLockAsync{T}"/>, which serializes all changes to the list of clusters.
 /// </summary>
 internal sealed partial class ClusterRepository(
     ClusterStore store,
-    TokenFiles tokens,
-    DataFolder folder,
     ClusterClients clients,
     ILogger<ClusterRepository> log
 ) : IDisposable
@@ -54,57 +52,32 @@ internal sealed partial class ClusterRepository(
     /// <summary>Adds a cluster that was read from the database.</summary>
     public void Track(StoredCluster cluster) => _stored[cluster.Key] = cluster;
 
-    /// <summary>Stores a new cluster and its token. If the database write fails, the token is rolled back.</summary>
-    public async Task AddAsync(StoredCluster cluster, string token)
-    {
-        using var change = await SecretChange.BeginAsync(tokens);
-        change.Set(cluster.Key, ClusterConnectionTester.NormalizeToken(token));
-        await SaveAsync(cluster);
-        change.Commit();
-    }
-
-    /// <summary>Stores a cluster without changing its token.</summary>
+    /// <summary>Stores a cluster with its token.</summary>
     public async Task SaveAsync(StoredCluster cluster)
     {
         await store.SaveAsync(cluster, CancellationToken.None);
         _stored[cluster.Key] = cluster;
     }
 
-    /// <summary>Stores the values that are not null. If the database write fails, the token is rolled back.</summary>
-    public async Task SaveChangeAsync(string key, StoredCluster? stored, string? token, bool? paused)
+    /// <summary>Stores the values that are not null.</summary>
+    public async Task SaveChangeAsync(string key, StoredCluster? stored, bool? paused)
     {
-        using var change = await SecretChange.BeginAsync(tokens);
-        if (token is not null)
-        {
-            change.Set(key, ClusterConnectionTester.NormalizeToken(token));
-        }
-
         if (stored is not null || paused is not null)
         {
             await store.ChangeAsync(key, stored, paused, CancellationToken.None);
         }
 
-        change.Commit();
         if (stored is not null)
         {
             _stored[key] = stored;
         }
     }
 
-    /// <summary>Deletes a cluster and its token.</summary>
-    /// <param name="cluster">The cluster to delete.</param>
-    /// <param name="data">The data whose rows are deleted in the same transaction.</param>
-    /// <param name="stopPollingAsync">Runs before the token is deleted, because the poller reads the token file.</param>
-    public async Task RemoveAsync(StoredCluster cluster, IReadOnlyList<IClusterData> data, Func<Task> stopPollingAsync)
+    /// <summary>Deletes a cluster, its token and the rows of its data, in one transaction.</summary>
+    public async Task RemoveAsync(string key, IReadOnlyList<IClusterData> data)
     {
-        using var changeLock = await folder.LockForChangeAsync(CancellationToken.None);
-        await store.RemoveAsync(cluster.Key, data, CancellationToken.None);
-        _stored.Remove(cluster.Key);
-        await stopPollingAsync();
-        if (cluster.Scenario is null)
-        {
-            DeleteToken(cluster.Key);
-        }
+        await store.RemoveAsync(key, data, CancellationToken.None);
+        _stored.Remove(key);
     }
 
     /// <summary>
@@ -181,18 +154,6 @@ internal sealed partial class ClusterRepository(
             "DATABASE_UNAVAILABLE",
             $"Clusters cannot be changed while the database is unavailable: {reason}"
         );
-
-    private void DeleteToken(string key)
-    {
-        try
-        {
-            tokens.Remove(key);
-        }
-        catch (Exception e) when (IsStorageException(e))
-        {
-            LogDataFolderNotWritable(e.Message);
-        }
-    }
 
     [LoggerMessage(
         Level = LogLevel.Warning,

@@ -1,58 +1,40 @@
 using System.Data.Common;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Jarvis.Safety;
+using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Jarvis.Integrations.Clusters;
 
 /// <summary>
-/// The stored settings of a cluster that was added in the dashboard. Its token is in a separate file.
+/// Stores added clusters with their tokens, and the paused state of all clusters. The methods throw
+/// <see cref="DbException"/> while the database is unavailable.
 /// </summary>
-internal sealed record StoredCluster
+internal sealed class ClusterStore(ConnectionStore<ClusterDocument> connections, Documents<PausedCluster> pauses, AppDb db)
 {
-    public required string Key { get; init; }
-    public required string Name { get; init; }
+    private const string TokenName = "token";
 
-    /// <summary>The simulator scenario; null for a real cluster.</summary>
-    public string? Scenario { get; init; }
-
-    /// <summary>Null for a demo cluster, whose address changes at each start.</summary>
-    public Uri? Address { get; init; }
-
-    /// <summary>
-    /// The fingerprint that the user trusted; null if the certificate is validated against public CAs.
-    /// </summary>
-    public string? Fingerprint { get; init; }
-    public IReadOnlyList<Uri> LearnedEndpoints { get; init; } = [];
-    public IReadOnlyList<string> LearnedFingerprints { get; init; } = [];
-    public string? LearnedCaPem { get; init; }
-    public string? LearnedPublicNames { get; init; }
-    public bool Paused { get; init; }
-
-    /// <summary>Why the stored row is unusable; null if it is valid.</summary>
-    public string? LoadError { get; init; }
-
-    public ClusterOptions ToOptions(TokenFiles tokens) =>
-        new()
+    public static readonly ConnectionKind<ClusterDocument> Kind = new(
+        new("cluster", ClusterDocumentJson.Default.ClusterDocument)
         {
-            Key = Key,
-            Name = Name,
-            Endpoints = [Address!],
-            Fingerprints = Fingerprint is { } fingerprint ? [fingerprint] : [],
-            TokenFile = tokens.GetPath(Key),
-            ReadTokenFile = _ => tokens.Read(Key),
-            LearnedEndpoints = LearnedEndpoints,
-            LearnedFingerprints = LearnedFingerprints,
-            LearnedCaPem = LearnedCaPem,
-            LearnedPublicNames = LearnedPublicNames,
-        };
-}
+            Id = cluster => cluster.Key,
+            Cluster = cluster => cluster.Key,
+        },
+        "Settings → Clusters"
+    )
+    {
+        // The token goes to all nodes. ConnectionChangeVerifier decides by the certificates whether an address is one of them.
+        Secrets = cluster =>
+            cluster.Scenario is null ? [new(TokenName, $"the API token of the cluster {cluster.Name}", cluster.Key)] : [],
+    };
 
-/// <summary>
-/// Stores added clusters and the paused state of all clusters. Every method throws <see cref="DbException"/> while
-/// the database is unavailable.
-/// </summary>
-internal sealed class ClusterStore(AppDb db, TimeProvider clock)
-{
+    public static readonly DocumentKind<PausedCluster> PausedKind = new("paused-cluster", ClusterDocumentJson.Default.PausedCluster)
+    {
+        Id = paused => paused.Key,
+        Cluster = paused => paused.Key,
+    };
+
     /// <summary>Why the database is unavailable; null if it is available.</summary>
     public string? UnavailableReason => db.UnavailableReason;
 
@@ -66,120 +48,127 @@ internal sealed class ClusterStore(AppDb db, TimeProvider clock)
     /// added.
     /// </summary>
     /// <exception cref="DbException">The file cannot be read.</exception>
-    public static (IReadOnlyList<StoredCluster> Added, IReadOnlySet<string> Paused) ReadFrom(DataFolder folder)
+    public static (IReadOnlyList<StoredCluster> Added, IReadOnlySet<string> Paused) ReadFrom(
+        DataFolder folder,
+        SecretProtector protector
+    )
     {
-        (IReadOnlyList<StoredCluster>, IReadOnlySet<string>) none = ([], new HashSet<string>());
         if (!File.Exists(folder.File(AppDb.Name)))
         {
-            return none;
+            return ([], new HashSet<string>());
         }
 
-        return OfflineAppDb.Read(folder, context => context.HasTable<ClusterEntity>() ? ReadAll(context) : none);
+        using var unopened = new AppDb(folder, TimeProvider.System, NullLogger<AppDb>.Instance);
+        var store = new ClusterStore(new(Kind, new(Kind.Document, unopened), protector), new(PausedKind, unopened), unopened);
+        return OfflineAppDb.Read(folder, store.ReadAll, protector);
+    }
+
+    /// <summary>The version of the settings. 0 for a configured cluster, and while the database is unavailable.</summary>
+    public long GetVersion(string key) =>
+        connections.Documents.ListCached() is null ? 0 : connections.FindIntact(key)?.Version ?? 0;
+
+    /// <summary>
+    /// Returns the change to apply for a form that has loaded this version, or the conflict. The address, the certificate
+    /// and the token are tested together, so a change of one conflicts with a change of any of them.
+    /// </summary>
+    public Result<ChangeClusterRequest, ApiError> Merge(string key, ChangeClusterRequest change, long? version)
+    {
+        if (version is null || !change.ChangesSettings)
+        {
+            return change;
+        }
+
+        var merged = db.Read(database => connections.Documents.Merge(database, key, version, loaded => MarkChanges(loaded, change)));
+        if (merged.Failed)
+        {
+            return merged.Error;
+        }
+
+        var token = connections.FindIntact(key)?.Secrets.GetValueOrDefault(TokenName);
+        if (change.ChangesConnection && token?.Version > version)
+        {
+            return EditConflict.Changed([TokenName], merged.Value.Version);
+        }
+
+        return change.Name is null ? change : change with { Name = merged.Value.Value.Name };
     }
 
     /// <summary>Inserts or updates the cluster.</summary>
+    /// <exception cref="SecretUnavailableException">The encryption key is unavailable.</exception>
     public Task SaveAsync(StoredCluster cluster, CancellationToken cancellationToken) =>
-        db.WriteAsync(context => Save(context, cluster), cancellationToken);
+        db.WriteAsync(database => Save(database, cluster), cancellationToken);
 
     /// <summary>
     /// Updates a cluster's settings and paused state in one transaction. A null argument leaves that part unchanged.
     /// </summary>
+    /// <exception cref="SecretUnavailableException">The encryption key is unavailable.</exception>
     public Task ChangeAsync(string key, StoredCluster? cluster, bool? paused, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            database =>
             {
                 if (cluster is not null)
                 {
-                    Save(context, cluster);
+                    Save(database, cluster);
                 }
 
                 if (paused is true)
                 {
-                    context.Upsert(new PausedClusterEntity { Key = key });
+                    pauses.Save(database, new(key));
                 }
                 else if (paused is false)
                 {
-                    context.Set<PausedClusterEntity>().Where(e => e.Key == key).ExecuteDelete();
+                    pauses.Delete(database, key);
                 }
             },
             cancellationToken
         );
 
+    /// <summary>Deletes the data in one transaction. The cluster's own documents are a part of it.</summary>
     public Task RemoveAsync(string key, IReadOnlyList<IClusterData> data, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            database =>
             {
                 foreach (var item in data)
                 {
-                    item.DeleteRows(context, key);
+                    item.DeleteRows(database, key);
                 }
-
-                context.Set<ClusterEntity>().Where(e => e.Key == key).ExecuteDelete();
-                context.Set<PausedClusterEntity>().Where(e => e.Key == key).ExecuteDelete();
             },
             cancellationToken
         );
 
-    private void Save(AppDbContext context, StoredCluster cluster) =>
-        context.Upsert(
-            new ClusterEntity
-            {
-                Key = cluster.Key,
-                Name = cluster.Name,
-                Scenario = cluster.Scenario,
-                Address = cluster.Address?.ToString(),
-                Fingerprint = cluster.Fingerprint,
-                LearnedEndpoints = string.Join('\n', cluster.LearnedEndpoints),
-                LearnedFingerprints = string.Join('\n', cluster.LearnedFingerprints),
-                LearnedCa = cluster.LearnedCaPem,
-                LearnedPublicNames = cluster.LearnedPublicNames,
-                AddedAt = context.Find<ClusterEntity>(cluster.Key)?.AddedAt ?? clock.GetUtcNow(),
-            }
-        );
-
-    private static (IReadOnlyList<StoredCluster> Added, IReadOnlySet<string> Paused) ReadAll(AppDbContext context)
+    // Only the test yields the new address and certificate, so the empty text stands for them.
+    private static ClusterDocument MarkChanges(ClusterDocument loaded, ChangeClusterRequest change)
     {
-        var paused = context.Set<PausedClusterEntity>().Select(e => e.Key).ToHashSet(StringComparer.Ordinal);
-        var rows = context.Set<ClusterEntity>().OrderBy(e => e.AddedAt).ThenBy(e => e.Key).ToList();
-        return (rows.ConvertAll(row => ToCluster(row) with { Paused = paused.Contains(row.Key) }), paused);
+        var renamed = loaded with { Name = change.Name?.Trim() ?? loaded.Name };
+        return change.ChangesConnection ? renamed with { Address = "", Fingerprint = "" } : renamed;
     }
 
-    // An invalid row affects only its own cluster.
-    private static StoredCluster ToCluster(ClusterEntity row)
+    private void Save(SqliteConnection database, StoredCluster cluster)
     {
-        var cluster = new StoredCluster
+        var document = ClusterDocument.From(cluster);
+        if (cluster.Token?.Value is { } token)
         {
-            Key = row.Key,
-            Name = row.Name,
-            Scenario = row.Scenario,
-            Fingerprint = row.Fingerprint,
-            LearnedFingerprints = SplitLines(row.LearnedFingerprints),
-            LearnedCaPem = row.LearnedCa,
-            LearnedPublicNames = row.LearnedPublicNames,
-        };
-        try
-        {
-            if (row is { Address: null, Scenario: null })
-            {
-                throw new UriFormatException("the address is missing");
-            }
-
-            return cluster with
-            {
-                Address = row.Address is null ? null : ParseAddress(row.Address),
-                LearnedEndpoints = [.. SplitLines(row.LearnedEndpoints).Select(ParseAddress)],
-            };
+            connections.Save(database, document, new Dictionary<string, string> { [TokenName] = token });
         }
-        catch (UriFormatException e)
+        else
         {
-            return cluster with { LoadError = $"an address stored in {AppDb.Name} is invalid: {e.Message}" };
+            // A lost token stays in the list of secrets to enter again.
+            connections.Documents.Save(database, document);
         }
     }
 
-    private static Uri ParseAddress(string text) =>
-        Uri.TryCreate(text, UriKind.Absolute, out var address) && address.Scheme == Uri.UriSchemeHttps
-            ? address
-            : throw new UriFormatException($"'{text}' is not https://HOST:PORT");
-
-    private static string[] SplitLines(string text) => text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    private (IReadOnlyList<StoredCluster> Added, IReadOnlySet<string> Paused) ReadAll(SqliteConnection database)
+    {
+        var paused = pauses.ListIds(database).ToHashSet(StringComparer.Ordinal);
+        var added = connections
+            .List(database)
+            .ConvertAll(connection =>
+                connection.Settings.ToCluster() with
+                {
+                    Paused = paused.Contains(connection.Settings.Key),
+                    Token = connection.Secrets.GetValueOrDefault(TokenName),
+                }
+            );
+        return (added, paused);
+    }
 }

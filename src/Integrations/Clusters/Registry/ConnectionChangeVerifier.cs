@@ -7,7 +7,7 @@ namespace Jarvis.Integrations.Clusters;
 /// Verifies new connection settings of a stored cluster: they must work, lead to the same cluster, and not send the
 /// stored token to an unknown server.
 /// </summary>
-internal sealed class ConnectionChangeVerifier(ClusterConnectionTester connectionTester, TokenFiles tokens)
+internal sealed class ConnectionChangeVerifier(ClusterConnectionTester connectionTester)
 {
     /// <summary>Tests a new address, certificate or token, and returns the settings to store.</summary>
     public async Task<Result<StoredCluster, ApiError>> VerifyAsync(
@@ -63,7 +63,11 @@ internal sealed class ConnectionChangeVerifier(ClusterConnectionTester connectio
             );
         }
 
-        var token = change.Token ?? tokens.Read(cluster.Key);
+        if ((change.Token ?? stored.Token?.Value) is not { } token)
+        {
+            return ApiError.Unprocessable("TOKEN_NEEDED", "The stored token cannot be decrypted. Enter the token again.");
+        }
+
         var tested = await connectionTester.TestAsync(
             ProxmoxAddress.Format(address),
             trusted,
@@ -99,6 +103,7 @@ internal sealed class ConnectionChangeVerifier(ClusterConnectionTester connectio
                 connection.Fingerprints.Count > 0 ? connection.Fingerprints : stored.LearnedFingerprints,
             LearnedCaPem = connection.CaPem ?? (hasUnknownCertificate ? null : stored.LearnedCaPem),
             LearnedPublicNames = connection.PublicNames,
+            Token = new(ClusterConnectionTester.NormalizeToken(token), version: 0),
             LoadError = null,
         };
     }

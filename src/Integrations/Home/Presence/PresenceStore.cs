@@ -1,8 +1,11 @@
 using System.Data.Common;
+using Dapper;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Integrations.Home;
+
+/// <summary>A resident's latest presence.</summary>
+internal sealed record LatestPresenceRow(string Person, bool Home, bool Moved, DateTimeOffset At);
 
 /// <summary>
 /// Stores arrivals and departures. Every method throws <see cref="DbException"/> if the database is unavailable.
@@ -11,14 +14,20 @@ internal sealed class PresenceStore(AppDb db)
 {
     private const int MaxRows = 1_000;
 
+    private const string LatestRows = """
+        (SELECT *, row_number() OVER (PARTITION BY person ORDER BY at DESC, id DESC) AS recency FROM home_presence)
+        WHERE recency = 1
+        """;
+
     /// <summary>Returns each person's latest status.</summary>
     public Task<Dictionary<string, PresenceStatus>> GetLatestAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(
-            context =>
-                ReadLatest(context)
+            connection =>
+                connection
+                    .Query<LatestPresenceRow>($"SELECT person, home, moved, at FROM {LatestRows}")
                     .ToDictionary(
                         row => row.Person,
-                        row => new PresenceStatus(row.IsHome, row.At, row.IsTransition),
+                        row => new PresenceStatus(row.Home, row.At, row.Moved),
                         StringComparer.Ordinal
                     ),
             cancellationToken
@@ -26,15 +35,10 @@ internal sealed class PresenceStore(AppDb db)
 
     public Task AddAsync(string person, PresenceStatus status, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context.Insert(
-                    new PresenceEntity
-                    {
-                        Person = person,
-                        IsHome = status.IsHome,
-                        IsTransition = status.IsTransition,
-                        At = status.Since,
-                    }
+            connection =>
+                connection.Execute(
+                    "INSERT INTO home_presence (person, home, moved, at) VALUES (@person, @IsHome, @IsTransition, @Since)",
+                    new { person, status.IsHome, status.IsTransition, status.Since }
                 ),
             cancellationToken
         );
@@ -46,14 +50,16 @@ internal sealed class PresenceStore(AppDb db)
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<PresenceRow>>(
-            context =>
-                context
-                    .Set<PresenceEntity>()
-                    .Where(e => e.At >= from && (person == null || e.Person == person))
-                    .OrderByDescending(e => e.At)
-                    .ThenByDescending(e => e.Id)
-                    .Take(MaxRows)
-                    .Select(e => new PresenceRow(e.Person, e.IsHome, e.At))
+            connection =>
+                connection
+                    .Query<PresenceRow>(
+                        """
+                        SELECT person, home, at FROM home_presence
+                        WHERE at >= @since AND (@person IS NULL OR person = @person)
+                        ORDER BY at DESC, id DESC LIMIT @max
+                        """,
+                        new { since = from, person, max = MaxRows }
+                    )
                     .ToList(),
             cancellationToken
         );
@@ -61,25 +67,17 @@ internal sealed class PresenceStore(AppDb db)
     /// <summary>Deletes older rows, except the latest row of each current resident.</summary>
     public Task PruneAsync(DateTimeOffset before, IReadOnlyList<string> people, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-            {
-                var keptIds = ReadLatest(context)
-                    .Where(row => people.Contains(row.Person))
-                    .Select(row => row.Id)
-                    .ToList();
-                context.Set<PresenceEntity>().Where(e => e.At < before && !keptIds.Contains(e.Id)).ExecuteDelete();
-            },
+            connection =>
+                connection.Execute(
+                    $"""
+                    DELETE FROM home_presence WHERE at < @before AND id NOT IN
+                        (SELECT id FROM {LatestRows} AND person IN (SELECT value FROM json_each(@people)))
+                    """,
+                    new { before, people = SqlList.From(people) }
+                ),
             cancellationToken
         );
 
     public Task ClearAsync(CancellationToken cancellationToken) =>
-        db.WriteAsync(context => context.Set<PresenceEntity>().ExecuteDelete(), cancellationToken);
-
-    private static List<PresenceEntity> ReadLatest(AppDbContext context) =>
-        [
-            .. context
-                .Set<PresenceEntity>()
-                .GroupBy(e => e.Person)
-                .Select(rows => rows.OrderByDescending(e => e.At).ThenByDescending(e => e.Id).First()),
-        ];
+        db.WriteAsync(connection => connection.Execute("DELETE FROM home_presence"), cancellationToken);
 }

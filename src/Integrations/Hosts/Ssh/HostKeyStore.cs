@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
+using System.Text.Json;
+using System.Text.Json.Serialization;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
-using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Integrations.Hosts;
 
@@ -10,27 +11,28 @@ namespace Jarvis.Integrations.Hosts;
 public sealed record HostKey(string Kind, string Fingerprint);
 
 /// <summary>A host key that an administrator has verified and accepted.</summary>
-internal sealed record PinnedKey(HostKey Key, string By, DateTimeOffset At);
+internal sealed record PinnedKey(string Cluster, string Node, HostKey Key, string By, DateTimeOffset At);
 
 /// <summary>
 /// Stores the host keys that administrators have accepted. No other key is trusted, not even on first use.
 /// </summary>
-internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time) : IClusterData
+internal sealed class HostKeyStore(Documents<PinnedKey> pinnedKeys, EventLog events, TimeProvider time) : IClusterData
 {
+    public static readonly DocumentKind<PinnedKey> Kind = new("ssh-host-key", HostKeyJson.Default.PinnedKey)
+    {
+        Id = pinned => GetId(pinned.Cluster, pinned.Node),
+        Cluster = pinned => pinned.Cluster,
+        ClusterLabel = "SSH host keys",
+    };
+
     private readonly ConcurrentDictionary<(string Cluster, string Node), HostKey> _offered = new();
 
-    string IClusterData.Description => "SSH host keys";
+    string? IClusterData.Description => null;
 
     public Task<PinnedKey?> FindAsync(SshHost host, CancellationToken cancellationToken) =>
         host.Demo is { } demoHost
-            ? Task.FromResult<PinnedKey?>(new(demoHost.Key, "the demo", time.GetUtcNow()))
-            : db.ReadAsync(
-                context =>
-                    context.Find<HostKeyEntity>(host.Cluster, host.Node) is { } row
-                        ? new PinnedKey(new(row.Algorithm, row.Fingerprint), row.AcceptedBy, row.AcceptedAt)
-                        : null,
-                cancellationToken
-            );
+            ? Task.FromResult<PinnedKey?>(new(host.Cluster, host.Node, demoHost.Key, "the demo", time.GetUtcNow()))
+            : pinnedKeys.FindAsync(GetId(host.Cluster, host.Node), cancellationToken);
 
     /// <summary>Returns the unaccepted key that the host last presented; null if there is none.</summary>
     public HostKey? GetOfferedKey(SshHost host) => _offered.GetValueOrDefault((host.Cluster, host.Node));
@@ -72,13 +74,14 @@ internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
         return false;
     }
 
-    public void DeleteRows(AppDbContext context, string key)
+    public Task OnDeletedAsync(string key)
     {
-        context.Set<HostKeyEntity>().Where(e => e.Cluster == key).ExecuteDelete();
         foreach (var id in _offered.Keys.Where(id => id.Cluster == key))
         {
             _offered.TryRemove(id, out _);
         }
+
+        return Task.CompletedTask;
     }
 
     /// <summary>Accepts keys that were read on the nodes themselves, while the server is not running.</summary>
@@ -87,11 +90,12 @@ internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
         string cluster,
         IReadOnlyList<(string Node, HostKey Key)> keys,
         DateTimeOffset now
-    ) => OfflineAppDb.Write(folder, context =>
+    ) => OfflineAppDb.Write(folder, connection =>
         {
+            var table = new DocumentTable<PinnedKey>(Kind);
             foreach (var (node, key) in keys)
             {
-                context.Upsert(CreateRow(cluster, node, new(key, "the installer", now)));
+                table.Save(connection, new(cluster, node, key, "the installer", now));
             }
 
             return true;
@@ -99,8 +103,7 @@ internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
 
     public async Task AcceptAsync(SshHost host, HostKey key, string userName, CancellationToken cancellationToken)
     {
-        var row = CreateRow(host.Cluster, host.Node, new(key, userName, time.GetUtcNow()));
-        await db.WriteAsync(context => context.Upsert(row), cancellationToken);
+        await pinnedKeys.SaveAsync(new(host.Cluster, host.Node, key, userName, time.GetUtcNow()), cancellationToken);
         _offered.TryRemove((host.Cluster, host.Node), out _);
         events.TryPost(
             new()
@@ -117,14 +120,13 @@ internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
         );
     }
 
-    private static HostKeyEntity CreateRow(string cluster, string node, PinnedKey pinned) =>
-        new()
-        {
-            Cluster = cluster,
-            Node = node,
-            Algorithm = pinned.Key.Kind,
-            Fingerprint = pinned.Key.Fingerprint,
-            AcceptedBy = pinned.By,
-            AcceptedAt = pinned.At,
-        };
+    private static string GetId(string cluster, string node) => $"{cluster}/{node}";
 }
+
+[JsonSourceGenerationOptions(
+    JsonSerializerDefaults.Web,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true
+)]
+[JsonSerializable(typeof(PinnedKey))]
+internal sealed partial class HostKeyJson : JsonSerializerContext;

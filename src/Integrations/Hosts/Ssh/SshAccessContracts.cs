@@ -36,6 +36,9 @@ public sealed record SshClusterView
 
     /// <summary>Why the stored key cannot be read, or null.</summary>
     public string? Error { get; init; }
+
+    /// <summary>The version of the key, the port and the addresses, for <c>If-Match</c>.</summary>
+    public long Version { get; init; }
 }
 
 /// <summary>Whether an administrator must set up SSH before commands can run on a node.</summary>

@@ -38,6 +38,7 @@ internal sealed partial class SshAccessService(
     public Task<Result<SshClusterView, ApiError>> SetUpAsync(
         string cluster,
         SshSetupRequest request,
+        long? version,
         string userName,
         CancellationToken cancellationToken
     ) =>
@@ -51,6 +52,11 @@ internal sealed partial class SshAccessService(
                 }
 
                 var previous = store.Find(cluster);
+                if (FindConflict(previous, request, version) is { } conflict)
+                {
+                    return conflict;
+                }
+
                 var access = previous ?? new(GeneratedSshKey.Generate());
                 store.Save(
                     cluster,
@@ -122,6 +128,33 @@ internal sealed partial class SshAccessService(
         {
             LogKeyNotDeleted(key, e.Message);
         }
+    }
+
+    /// <summary>Earlier versions are not kept, so a stale form is refused unless it changes nothing.</summary>
+    private static ApiError? FindConflict(SshAccess? current, SshSetupRequest request, long? version)
+    {
+        if (version is null || version == (current?.GetVersion() ?? 0))
+        {
+            return null;
+        }
+
+        if (current is null)
+        {
+            return EditConflict.Deleted;
+        }
+
+        List<string> fields = [];
+        if (request.Port is { } port && port != current.Port)
+        {
+            fields.Add("port");
+        }
+
+        if (request.Addresses is { } addresses && !addresses.ToHashSet().SetEquals(current.Addresses))
+        {
+            fields.Add("addresses");
+        }
+
+        return fields.Count == 0 ? null : EditConflict.Changed(fields, current.GetVersion());
     }
 
     private bool DeleteKey(string cluster)
@@ -208,6 +241,7 @@ internal sealed partial class SshAccessService(
             SetupCommand = access is null ? null : ClusterSetupCommand.Build(access.Key.PublicKey),
             RemoveCommand = ClusterSetupCommand.BuildRemoval(),
             Error = error,
+            Version = access?.GetVersion() ?? 0,
         };
     }
 

@@ -1,5 +1,8 @@
+using System.Buffers.Binary;
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Platform.Core;
@@ -19,6 +22,14 @@ internal sealed record SshAccess(GeneratedSshKey Key)
 
     /// <summary>The nodes that are known to accept the key. Features treat all others as not set up.</summary>
     public ImmutableHashSet<string> EnabledNodes { get; init; } = [];
+
+    /// <summary>A hash of what the form shows, because the file has no version. It fits a JavaScript number.</summary>
+    public long GetVersion()
+    {
+        var addresses = Addresses.Select(pair => $"{pair.Key}={pair.Value}").Order(StringComparer.Ordinal);
+        var text = FormattableString.Invariant($"{Key.PublicKey} {Port} {string.Join(' ', addresses)}");
+        return (long)(BinaryPrimitives.ReadUInt64BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text))) >> 16) + 1;
+    }
 }
 
 /// <summary>

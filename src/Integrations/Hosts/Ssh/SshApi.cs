@@ -56,9 +56,19 @@ internal static class SshApi
         string cluster,
         SshSetupRequest request,
         SshAccessService service,
+        VersionHeaders versions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => ToResponse(await service.SetUpAsync(cluster, request, GetName(user), cancellationToken));
+    )
+    {
+        var result = await service.SetUpAsync(cluster, request, versions.IfMatch, GetName(user), cancellationToken);
+        if (result.Value is { } view)
+        {
+            versions.SendETag(view.Version);
+        }
+
+        return ToResponse(result);
+    }
 
     private static async Task<Results<Ok<SshClusterView>, ProblemHttpResult>> TurnOffAsync(
         string cluster,

@@ -1,4 +1,5 @@
 using Jarvis.Integrations.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
 
 namespace Jarvis.Maintenance.Apps;
@@ -15,7 +16,33 @@ internal sealed record AppDiscoverySettings(
     [Limit("Longest interval of app discovery that you can set")]
     public const int MaxIntervalMinutes = 60;
 
-    public static AppDiscoverySettings CreateDefault(bool enabled) => new(enabled);
+    private const int MaxSelectorTextLength = 100;
+
+    public static ApiError CreateError(string detail) => ApiError.BadRequest("APPS_SETTINGS", detail);
+
+    /// <summary>Checks what does not depend on the cluster's guests.</summary>
+    public ApiError? Validate()
+    {
+        if (IntervalMinutes is < 1 or > MaxIntervalMinutes)
+        {
+            return CreateError($"The interval must be 1 to {MaxIntervalMinutes} minutes.");
+        }
+
+        // Turning discovery off must work, whatever has become of the selected guests.
+        if (!Enabled || Selector is null)
+        {
+            return null;
+        }
+
+        if (Selector == new GuestSelector() || Selector.Names?.Count == 0)
+        {
+            return CreateError("The selection is empty. Specify a node, tag, pool or names, or omit it for all guests.");
+        }
+
+        return new[] { Selector.Tag, Selector.Pool }.Any(text => text?.Length is 0 or > MaxSelectorTextLength)
+            ? CreateError($"A tag or pool must have 1 to {MaxSelectorTextLength} characters.")
+            : null;
+    }
 
     /// <summary>Apps print passwords in forms that no pattern recognizes.</summary>
     public bool AllowsLogs(Role role) => LogsForViewers || role >= Role.Operator;

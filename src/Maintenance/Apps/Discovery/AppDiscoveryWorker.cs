@@ -55,14 +55,14 @@ internal sealed class AppDiscoveryWorker(
     protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         using var subscription = clusters.Subscribe(_ => Wake());
-        settings.Saved += OnSaved;
+        settings.Changed += OnSaved;
         try
         {
             await base.WorkAsync(stoppingToken);
         }
         finally
         {
-            settings.Saved -= OnSaved;
+            settings.Changed -= OnSaved;
             await Task.WhenAll(_reads.Select(read => read.Task)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
@@ -85,7 +85,7 @@ internal sealed class AppDiscoveryWorker(
         }
     }
 
-    private void OnSaved()
+    private void OnSaved(DocumentChange<StoredAppDiscovery> change)
     {
         Volatile.Write(ref _wasSaved, true);
         Wake();

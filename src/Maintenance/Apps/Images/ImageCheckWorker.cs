@@ -21,7 +21,7 @@ internal sealed class ImageCheckWorker(
 
     protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
-        settings.Saved += Wake;
+        settings.Changed += OnSaved;
         inventory.Changed += OnChanged;
         try
         {
@@ -29,9 +29,11 @@ internal sealed class ImageCheckWorker(
         }
         finally
         {
-            settings.Saved -= Wake;
+            settings.Changed -= OnSaved;
             inventory.Changed -= OnChanged;
         }
+
+        void OnSaved(DocumentChange<StoredAppDiscovery> change) => Wake();
 
         void OnChanged(string cluster, int vmid) => Wake();
     }

@@ -1,36 +1,58 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
+using System.Text.Json;
+using System.Text.Json.Serialization;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Integrations.Hosts;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Search;
-using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Maintenance.Apps;
 
-/// <summary>Stores the discovery settings of each cluster. Discovery is off by default, except in the demo.</summary>
-internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, SimulatedHosts simulated)
-    : IClusterData,
-        IGuestData,
-        IIntegrationStatus
-{
-    private readonly ConcurrentDictionary<string, AppDiscoverySettings> _settings = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, TimeSpan> _waitsPerVm = new(StringComparer.Ordinal);
-    private volatile bool _isLoaded;
+/// <summary>The discovery settings of a cluster. A migration sets <c>LogsWereOpen</c> where it closes app logs.</summary>
+internal sealed record StoredAppDiscovery(string Cluster, AppDiscoverySettings Settings, bool LogsWereOpen = false);
 
-    public event Action? Saved;
+/// <summary>Stores the discovery settings of each cluster. Discovery is off by default, except in the demo.</summary>
+internal sealed class AppDiscoveryStore(
+    Documents<StoredAppDiscovery> documents,
+    LiveClusters clusters,
+    SimulatedHosts simulated
+) : IClusterData, IIntegrationStatus
+{
+    public static readonly DocumentKind<StoredAppDiscovery> Kind = new(
+        "app-discovery",
+        AppDiscoveryJson.Default.StoredAppDiscovery
+    )
+    {
+        Id = stored => stored.Cluster,
+        Validate = stored => stored.Settings.Validate(),
+        IsEditable = true,
+        Cluster = stored => stored.Cluster,
+        ClusterLabel = "App discovery settings and discovered apps",
+        IsDeletedOnAdd = true,
+        WithoutGuest = (stored, guest) => stored with { Settings = Without(stored.Settings, guest) },
+    };
+
+    private readonly ConcurrentDictionary<string, TimeSpan> _waitsPerVm = new(StringComparer.Ordinal);
+
+    public event Action<DocumentChange<StoredAppDiscovery>>? Changed
+    {
+        add => documents.Changed += value;
+        remove => documents.Changed -= value;
+    }
 
     public Integration Integration => Integration.Apps;
 
     public bool IsConfigured => clusters.All.Any(cluster => Get(cluster.Key).Enabled);
 
-    string IClusterData.Description => "App discovery settings and discovered apps";
+    string? IClusterData.Description => null;
 
-    bool IClusterData.IsDeletedOnAdd => true;
+    public static StoredAppDiscovery CreateDefault(SimulatedHosts simulated, string cluster) =>
+        new(cluster, new(Enabled: simulated.IsSimulated(cluster)));
 
-    /// <summary>Returns the default until <see cref="LoadAsync"/> has run.</summary>
+    /// <summary>Returns the default while the settings cannot be read.</summary>
     public AppDiscoverySettings Get(string cluster) =>
-        _settings.GetValueOrDefault(cluster) ?? AppDiscoverySettings.CreateDefault(simulated.IsSimulated(cluster));
+        (documents.FindCached(cluster) ?? CreateDefault(simulated, cluster)).Settings;
 
     /// <summary>The real interval of VMs, which the call budget can lengthen. The demo's VMs cost no calls.</summary>
     public TimeSpan GetVmInterval(LiveCluster cluster) =>
@@ -45,60 +67,33 @@ internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, Simulat
     /// <summary>Records <see cref="DiscoveryPacer.WaitPerVm"/>, in memory.</summary>
     public void SetWaitPerVm(string cluster, TimeSpan wait) => _waitsPerVm[cluster] = wait;
 
+    /// <summary>Call this before <see cref="Get"/> if unreadable settings must not count as the default.</summary>
     /// <exception cref="DbException">The settings cannot be read.</exception>
-    public async Task LoadAsync(CancellationToken cancellationToken)
-    {
-        if (_isLoaded)
-        {
-            return;
-        }
-
-        foreach (
-            var row in await db.ReadAsync(context => context.Set<AppDiscoveryEntity>().ToList(), cancellationToken)
-        )
-        {
-            var settings = AppJson.Deserialize<AppDiscoverySettings>(row.Json)
-                ?? AppDiscoverySettings.CreateDefault(enabled: false);
-            _settings.TryAdd(row.Cluster, settings);
-        }
-
-        _isLoaded = true;
-    }
-
-    /// <exception cref="DbException">The settings could not be stored and are unchanged.</exception>
-    public async Task SaveAsync(string cluster, AppDiscoverySettings settings, CancellationToken cancellationToken)
-    {
-        var row = new AppDiscoveryEntity { Cluster = cluster, Json = AppJson.Serialize(settings) };
-        await db.WriteAsync(context => context.Upsert(row), cancellationToken);
-        _settings[cluster] = settings;
-        Saved?.Invoke();
-    }
-
-    public void DeleteRows(AppDbContext context, string key) =>
-        context.Set<AppDiscoveryEntity>().Where(row => row.Cluster == key).ExecuteDelete();
+    public Task LoadAsync(CancellationToken cancellationToken) => documents.ListAsync(cancellationToken);
 
     public Task OnDeletedAsync(string key)
     {
-        _settings.TryRemove(key, out _);
         _waitsPerVm.TryRemove(key, out _);
         return Task.CompletedTask;
     }
 
     /// <summary>Removes the guest from a list of names, so that the script does not run in a later guest with its VMID.</summary>
-    public async Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken)
+    private static AppDiscoverySettings Without(AppDiscoverySettings settings, GuestKey guest)
     {
-        await LoadAsync(cancellationToken);
-        var settings = Get(guest.Cluster);
         if (settings.Selector?.Names is not { } names)
         {
-            return;
+            return settings;
         }
 
         var remaining = names.Where(n => n.Resolved ? n.Id.Value != guest.Vmid : n.Name != guest.Name).ToList();
-        if (remaining.Count < names.Count)
-        {
-            var selector = settings.Selector with { Names = remaining };
-            await SaveAsync(guest.Cluster, settings with { Selector = selector }, cancellationToken);
-        }
+        return settings with { Selector = settings.Selector with { Names = remaining } };
     }
 }
+
+[JsonSourceGenerationOptions(
+    JsonSerializerDefaults.Web,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true
+)]
+[JsonSerializable(typeof(StoredAppDiscovery))]
+internal sealed partial class AppDiscoveryJson : JsonSerializerContext;

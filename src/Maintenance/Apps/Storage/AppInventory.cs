@@ -3,6 +3,7 @@ using System.Data.Common;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
+using Microsoft.Data.Sqlite;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Maintenance.Apps;
@@ -105,7 +106,7 @@ internal sealed class AppInventory(GuestAppsStore store, EventLog events) : IClu
         await DeleteAsync(record => record.Cluster == guest.Cluster && record.Vmid == guest.Vmid, cancellationToken);
     }
 
-    public void DeleteRows(AppDbContext context, string key) => GuestAppsStore.DeleteRows(context, key);
+    public void DeleteRows(SqliteConnection connection, string key) => GuestAppsStore.DeleteRows(connection, key);
 
     public Task OnDeletedAsync(string key) => DeleteAsync(record => record.Cluster == key, CancellationToken.None);
 

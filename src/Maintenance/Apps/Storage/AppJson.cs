@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Jarvis.Maintenance.Apps;
 
-/// <summary>The format of the stored settings and apps.</summary>
+/// <summary>The format of the stored apps, and of the settings in events.</summary>
 internal static class AppJson
 {
     private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)

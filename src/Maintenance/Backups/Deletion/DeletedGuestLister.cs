@@ -31,7 +31,7 @@ internal sealed class DeletedGuestLister(DeletedGuestStore store, BackupStatusRe
     }
 
     /// <summary>Only a listing of the backup's own storage from after the deletion proves that the backup is gone.</summary>
-    private static bool IsBackupMissing(LiveCluster cluster, DeletedGuestEntity guest, BackupStatus status) =>
+    private static bool IsBackupMissing(LiveCluster cluster, DeletionRecord guest, BackupStatus status) =>
         status.Error is null
         && status.ListedAt >= guest.DeletedAt
         && NodeStorages.Find(cluster, guest.Node, guest.Volume!.Split(':')[0])

@@ -78,7 +78,7 @@ internal sealed class DeletedGuestTools(
             Touches = [new(new(Kind.Node, restore.Node, guest.Cluster), Effect.Adds)],
             WarningDetails =
             [
-                .. guest.ToContract().LostDisks is [_, ..] lost
+                .. guest.LostDisks is [_, ..] lost
                     ? [new PlanWarning($"Not in the final backup, so not restored: {string.Join(", ", lost)}.")]
                     : (PlanWarning[])[],
                 .. restore.Warnings,
@@ -138,7 +138,7 @@ internal sealed class DeletedGuestTools(
     private static string GetStorageName(string volume) => volume.Split(':')[0];
 
     /// <summary>Proxmox does not list a disabled storage, but the backups on it still exist.</summary>
-    private static string DescribeAbsence(LiveCluster cluster, DeletedGuestEntity guest, string volume)
+    private static string DescribeAbsence(LiveCluster cluster, DeletionRecord guest, string volume)
     {
         var storage = GetStorageName(volume);
         return NodeStorages.Find(cluster, guest.Node, storage) is null
@@ -155,8 +155,7 @@ internal sealed class DeletedGuestTools(
         var (guest, vmid) = (restore.Guest, restore.Vmid);
         var client = resolver.GetClient(restore.Cluster);
         var type = guest.Type is GuestType.Container ? ApiGuestType.Lxc : ApiGuestType.Qemu;
-        guest.RestoredVmid = vmid;
-        await store.SaveAsync(guest);
+        await store.SaveAsync(guest with { RestoredVmid = vmid });
         var restored = new NewGuest(restore.Cluster, client, restore.Node, type, vmid);
         await separator.BeginAsync(restored, restore.Edits, run);
         var report = await taskRunner.RunAsync(
@@ -168,15 +167,14 @@ internal sealed class DeletedGuestTools(
             cancellationToken
         );
         var config = await run.RequireNewGuestAsync(client, restore.Node, vmid);
-        guest.RestoredAt = time.GetUtcNow();
-        await store.SaveAsync(guest);
+        await store.SaveAsync(guest with { RestoredVmid = vmid, RestoredAt = time.GetUtcNow() });
         var nextStep = await separator.FinishAsync(restored, restore.Edits, run, cancellationToken);
         return new(vmid, report) { NextStep = nextStep, Undo = UndoCall.ForNewGuest(restore.Cluster, vmid, config) };
     }
 
     private async Task<DeletedGuest> DeleteBackupAsync(
         LiveCluster cluster,
-        DeletedGuestEntity guest,
+        DeletionRecord guest,
         BackupVolume backup,
         ToolRun run,
         CancellationToken cancellationToken
@@ -196,13 +194,13 @@ internal sealed class DeletedGuestTools(
         return await RemoveEntryAsync(guest);
     }
 
-    private Task<DeletedGuest> RemoveEntryWithoutBackupAsync(DeletedGuestEntity guest, ToolRun run)
+    private Task<DeletedGuest> RemoveEntryWithoutBackupAsync(DeletionRecord guest, ToolRun run)
     {
         run.Report(Verification.Verified("the storage does not list the backup"));
         return RemoveEntryAsync(guest);
     }
 
-    private async Task<DeletedGuest> RemoveEntryAsync(DeletedGuestEntity guest)
+    private async Task<DeletedGuest> RemoveEntryAsync(DeletionRecord guest)
     {
         var entry = guest.ToContract();
         await store.RemoveBackupAsync(guest);
@@ -369,10 +367,10 @@ internal sealed class DeletedGuestTools(
         }
     }
 
-    private Task<List<DeletedGuestEntity>> ListAsync(ClusterKey? cluster, CancellationToken cancellationToken) =>
+    private Task<List<DeletionRecord>> ListAsync(ClusterKey? cluster, CancellationToken cancellationToken) =>
         store.ListVisibleAsync(resolver.GetClusters(cluster).Select(live => live.Key), cancellationToken);
 
-    private async Task<(LiveCluster Cluster, DeletedGuestEntity Guest, string Volume)> FindWithBackupAsync(
+    private async Task<(LiveCluster Cluster, DeletionRecord Guest, string Volume)> FindWithBackupAsync(
         string id,
         ClusterKey? cluster,
         CancellationToken cancellationToken
@@ -391,7 +389,7 @@ internal sealed class DeletedGuestTools(
     /// <summary>Returns null only if the storage was read and does not have the backup.</summary>
     private async Task<BackupVolume?> FindBackupAsync(
         LiveCluster cluster,
-        DeletedGuestEntity guest,
+        DeletionRecord guest,
         string volume,
         CancellationToken cancellationToken
     )
@@ -416,7 +414,7 @@ internal sealed class DeletedGuestTools(
 
     private sealed record PreparedRestore(
         LiveCluster Cluster,
-        DeletedGuestEntity Guest,
+        DeletionRecord Guest,
         string Node,
         int Vmid,
         Dictionary<string, string> Settings

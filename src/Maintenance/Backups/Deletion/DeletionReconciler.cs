@@ -40,7 +40,7 @@ internal sealed class DeletionReconciler(
             {
                 await store.DeleteAsync(guest.Id);
                 var advice =
-                    $"The Backup option of {guest.LostDisks!.Replace(";", ", ", StringComparison.Ordinal)} may still be on. "
+                    $"The Backup option of {string.Join(", ", guest.LostDisks!)} may still be on. "
                     + "Turn it off on the Hardware tab.";
                 return NotDeleted with { Text = $"{NotDeleted.Text} {advice}" };
             }
@@ -53,11 +53,11 @@ internal sealed class DeletionReconciler(
         }
     }
 
-    private static Reconciled Completed(DeletedGuestEntity guest) =>
+    private static Reconciled Completed(DeletionRecord guest) =>
         new(RunState.Completed, $"Deleted {guest.GetDisplayName()}.");
 
     private async Task<Reconciled> ResolveAsync(
-        DeletedGuestEntity guest,
+        DeletionRecord guest,
         UnfinishedRun run,
         CancellationToken cancellationToken
     )

@@ -15,7 +15,7 @@ internal sealed class DeletionRecorder(
     /// <exception cref="ProxmoxException">The guest cannot be read.</exception>
     public static async Task<bool> ExistsAsync(
         LiveCluster cluster,
-        DeletedGuestEntity guest,
+        DeletionRecord guest,
         int vmid,
         ProxmoxClient client,
         CancellationToken cancellationToken
@@ -40,7 +40,7 @@ internal sealed class DeletionRecorder(
     }
 
     /// <summary>Deletes Jarvis's own data first, so that an interruption repeats that step.</summary>
-    public async Task CompleteAsync(DeletedGuestEntity guest)
+    public async Task CompleteAsync(DeletionRecord guest)
     {
         var cluster = clusters.Find(guest.Cluster);
         await cleaner.CleanDeletedAsync(cluster, new(guest.Cluster, guest.Vmid, guest.Name), guest.Identity);
@@ -49,7 +49,6 @@ internal sealed class DeletionRecorder(
             await tracker.SaveAsync(cluster, CancellationToken.None);
         }
 
-        guest.IsPending = false;
-        await store.SaveAsync(guest);
+        await store.SaveAsync(guest with { IsPending = false });
     }
 }

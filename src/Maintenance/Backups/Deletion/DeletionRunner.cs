@@ -35,7 +35,7 @@ internal sealed class DeletionRunner(
         var handle = deletion.Handle;
         using var longRun = runs.Begin(RunKind, handle.Cluster.Key, run);
         StorageVolume? backup = null;
-        DeletedGuestEntity record;
+        DeletionRecord record;
         try
         {
             if (deletion.Storage is { } storage)
@@ -172,8 +172,7 @@ internal sealed class DeletionRunner(
         }
 
         // From this record, the reconciler names the disks if the run cannot exclude them again.
-        var record = CreateRecord(handle, config, null, run);
-        record.LostDisks = string.Join(';', excluded);
+        var record = CreateRecord(handle, config, null, run) with { LostDisks = excluded };
         await store.SaveAsync(record);
         try
         {
@@ -203,7 +202,7 @@ internal sealed class DeletionRunner(
 
     private async Task ExcludeAgainAsync(
         GuestHandle handle,
-        DeletedGuestEntity record,
+        DeletionRecord record,
         List<string> slots,
         CancellationToken cancellationToken
     )
@@ -251,7 +250,7 @@ internal sealed class DeletionRunner(
         );
     }
 
-    private DeletedGuestEntity CreateRecord(
+    private DeletionRecord CreateRecord(
         GuestHandle handle,
         GuestConfig config,
         StorageVolume? backup,
@@ -266,7 +265,7 @@ internal sealed class DeletionRunner(
             Type = handle.Guest.Type,
             Node = handle.Guest.Node,
             Pool = handle.Guest.Pool,
-            Tags = string.Join(';', config.Tags),
+            Tags = [.. config.Tags],
             Identity = handle.GetIdentity(config),
             DeletedAt = time.GetUtcNow(),
             DeletedBy = run.Caller.Person!,
@@ -275,10 +274,7 @@ internal sealed class DeletionRunner(
             BackupBytes = backup?.Size,
             LostDisks = backup is null
                 ? null
-                : string.Join(
-                    ';',
-                    DeletionPlanner.ListLost(GuestVolume.From(config), handle.Vmid).Select(disk => disk.Slot)
-                ),
+                : [.. DeletionPlanner.ListLost(GuestVolume.From(config), handle.Vmid).Select(disk => disk.Slot)],
         };
 
     /// <summary>Leaves the run's outcome unknown, so that the reconciler names the disks and drops the record.</summary>

@@ -8,8 +8,8 @@ internal static class GuestDeletionSetup
     public static IHostApplicationBuilder AddGuestDeletion(this IHostApplicationBuilder builder)
     {
         builder
-            .Services.AddSingleton<DeletedGuestStore>()
-            .AddClusterTable<DeletedGuestEntity>("The list of recently deleted guests, but not their final backups")
+            .Services.AddDocuments(DeletedGuestStore.Kind)
+            .AddSingleton<DeletedGuestStore>()
             .AddSingleton<DeletedGuestLister>()
             .AddSingleton<DeletionPlanner>()
             .AddSingleton<DeletionRunner>()

@@ -25,7 +25,7 @@ internal sealed class DrillCleaner(
     private static readonly TimeSpan MaxListLag = TimeSpan.FromMinutes(1);
 
     /// <summary>Makes one attempt. If the drill is still pending afterwards, its cleanup message has the reason.</summary>
-    public async Task CleanUpAsync(RestoreDrillEntity drill, CancellationToken cancellationToken)
+    public async Task CleanUpAsync(StoredDrill drill, CancellationToken cancellationToken)
     {
         using var timeout = new CancellationTokenSource(AttemptTimeout, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
@@ -50,10 +50,10 @@ internal sealed class DrillCleaner(
         await recorder.SaveAsync(drill);
     }
 
-    private static bool IsPending(RestoreDrillEntity drill) => drill.Cleanup is RestoreDrillCleanup.Pending;
+    private static bool IsPending(StoredDrill drill) => drill.Cleanup is RestoreDrillCleanup.Pending;
 
     /// <summary>Returns why cleanup has to wait, or null if the step made progress.</summary>
-    private async Task<string?> RunStepAsync(RestoreDrillEntity drill, CancellationToken cancellationToken)
+    private async Task<string?> RunStepAsync(StoredDrill drill, CancellationToken cancellationToken)
     {
         if (clusters.Find(drill.Cluster) is not { Entry.Paused: false } cluster)
         {
@@ -109,7 +109,7 @@ internal sealed class DrillCleaner(
     }
 
     private async Task<string?> StopOrDestroyAsync(
-        RestoreDrillEntity drill,
+        StoredDrill drill,
         LiveCluster cluster,
         string node,
         ApiGuestType type,
@@ -153,7 +153,7 @@ internal sealed class DrillCleaner(
         return result.Outcome is TaskOutcome.Error ? $"The {upid.Type} task failed: {result.ExitStatus}" : null;
     }
 
-    private string? ConfirmAbsence(RestoreDrillEntity drill, LiveCluster cluster)
+    private string? ConfirmAbsence(StoredDrill drill, LiveCluster cluster)
     {
         var now = time.GetUtcNow();
         if (now < drill.RequestExpiresAt)
@@ -173,7 +173,7 @@ internal sealed class DrillCleaner(
         return null;
     }
 
-    private void Skip(RestoreDrillEntity drill, LiveCluster cluster, string reason)
+    private void Skip(StoredDrill drill, LiveCluster cluster, string reason)
     {
         drill.Cleanup = RestoreDrillCleanup.Skipped;
         drill.CleanupMessage =

@@ -29,7 +29,7 @@ internal sealed partial class DrillCleanupWorker(
     [Limit("Time after which you are notified of a temporary guest that cannot be removed")]
     private static readonly TimeSpan OverdueAfter = TimeSpan.FromMinutes(15);
 
-    private readonly ConcurrentDictionary<string, RestoreDrillEntity> _pending = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, StoredDrill> _pending = new(StringComparer.Ordinal);
     private readonly HashSet<string> _reportedOverdue = new(StringComparer.Ordinal);
     private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(1);
     private IReadOnlyList<LiveCluster> _knownClusters = [];
@@ -40,7 +40,7 @@ internal sealed partial class DrillCleanupWorker(
     public bool IsLoaded => _isLoaded;
 
     /// <summary>Takes over a drill whose cleanup is pending. The caller must not change it afterwards.</summary>
-    public void Enqueue(RestoreDrillEntity drill)
+    public void Enqueue(StoredDrill drill)
     {
         _pending[drill.Id] = drill;
         clusters.Find(drill.Cluster)?.TemporaryGuests.Hide(drill.TemporaryVmid);
@@ -90,7 +90,7 @@ internal sealed partial class DrillCleanupWorker(
         }
     }
 
-    private async Task CleanUpAsync(RestoreDrillEntity drill, CancellationToken cancellationToken)
+    private async Task CleanUpAsync(StoredDrill drill, CancellationToken cancellationToken)
     {
         if (drill.Result is RestoreDrillResult.Running)
         {

@@ -8,9 +8,9 @@ internal static class DrillOwnership
 {
     public const string NamePrefix = "jarvis-drill-";
 
-    public static string GetName(RestoreDrillEntity drill) => NamePrefix + drill.Id;
+    public static string GetName(StoredDrill drill) => NamePrefix + drill.Id;
 
-    public static string GetNotes(RestoreDrillEntity drill) =>
+    public static string GetNotes(StoredDrill drill) =>
         $"Temporary guest of Jarvis restore drill {drill.Id}. It will be deleted unless you rename it. "
         + "If you keep it, turn on Backup for its disks.";
 
@@ -22,7 +22,7 @@ internal static class DrillOwnership
     /// <param name="drill">The drill.</param>
     /// <param name="config">The current configuration of the guest that has the drill's temporary VMID.</param>
     /// <param name="isOwnRestoreLatest">Whether the latest task that created a guest with this VMID is the drill's.</param>
-    public static string? FindMismatch(RestoreDrillEntity drill, GuestConfig config, bool isOwnRestoreLatest)
+    public static string? FindMismatch(StoredDrill drill, GuestConfig config, bool isOwnRestoreLatest)
     {
         // A failed VM restore leaves a placeholder with no name, notes or disks.
         if (isOwnRestoreLatest && drill.Disks is null && config.Settings.Keys.All(key => key is "digest" or "memory"))

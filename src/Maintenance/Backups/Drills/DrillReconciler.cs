@@ -14,7 +14,7 @@ internal sealed class DrillReconciler(RestoreDrillStore store) : IRunReconciler
 
     public async ValueTask<Reconciled> ReconcileAsync(UnfinishedRun run, CancellationToken cancellationToken)
     {
-        RestoreDrillEntity? drill;
+        StoredDrill? drill;
         try
         {
             drill = await store.FindByAuditIdAsync(run.AuditId, cancellationToken);

@@ -16,11 +16,11 @@ internal sealed partial class DrillRecorder(
     private const int MaxMessageLength = 600;
 
     /// <exception cref="DbException">The drill cannot be stored, and so must not start.</exception>
-    public Task AddAsync(RestoreDrillEntity drill, CancellationToken cancellationToken) =>
+    public Task AddAsync(StoredDrill drill, CancellationToken cancellationToken) =>
         store.AddAsync(drill, cancellationToken);
 
     /// <summary>Never fails: cleanup must go on, and the row that was stored first is enough for a restart.</summary>
-    public async Task SaveAsync(RestoreDrillEntity drill)
+    public async Task SaveAsync(StoredDrill drill)
     {
         try
         {
@@ -32,7 +32,7 @@ internal sealed partial class DrillRecorder(
         }
     }
 
-    public Task FinishAsync(RestoreDrillEntity drill, DrillVerdict verdict)
+    public Task FinishAsync(StoredDrill drill, DrillVerdict verdict)
     {
         drill.Result = verdict.Result;
         drill.Message = PlainText.Shown(verdict.Message, MaxMessageLength);
@@ -53,7 +53,7 @@ internal sealed partial class DrillRecorder(
         return SaveAsync(drill);
     }
 
-    public void Post(RestoreDrillEntity drill, string type, Severity severity, string summary) =>
+    public void Post(StoredDrill drill, string type, Severity severity, string summary) =>
         events.TryPost(
             new()
             {

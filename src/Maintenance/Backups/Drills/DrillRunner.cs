@@ -64,7 +64,7 @@ internal sealed class DrillRunner(
         }
     }
 
-    private async Task<RestoreDrillEntity> CreateAsync(DrillSpec spec, ToolRun run, CancellationToken cancellationToken)
+    private async Task<StoredDrill> CreateAsync(DrillSpec spec, ToolRun run, CancellationToken cancellationToken)
     {
         if (!worker.IsLoaded)
         {
@@ -74,7 +74,7 @@ internal sealed class DrillRunner(
         var source = spec.Source;
         var vmid = await vmidPicker.ReserveAsync(source, cancellationToken);
         var now = time.GetUtcNow();
-        var drill = new RestoreDrillEntity
+        var drill = new StoredDrill
         {
             Id = RandomNumberGenerator.GetHexString(24, lowercase: true),
             AuditId = run.AuditId,
@@ -105,7 +105,7 @@ internal sealed class DrillRunner(
     }
 
     private async Task<DrillVerdict> TestAsync(
-        RestoreDrillEntity drill,
+        StoredDrill drill,
         DrillSpec spec,
         BootCheck check,
         ToolRun run,
@@ -159,7 +159,7 @@ internal sealed class DrillRunner(
     }
 
     private async Task<TaskResult> RestoreAsync(
-        RestoreDrillEntity drill,
+        StoredDrill drill,
         DrillSpec spec,
         ToolRun run,
         CancellationToken cancellationToken
@@ -205,7 +205,7 @@ internal sealed class DrillRunner(
 
     /// <summary>Disconnects the guest, then reads its configuration back. Throws unless the guest is safe to start.</summary>
     private async Task<GuestConfig> IsolateAsync(
-        RestoreDrillEntity drill,
+        StoredDrill drill,
         GuestHandle guest,
         CancellationToken cancellationToken
     )
@@ -285,7 +285,7 @@ internal sealed class DrillRunner(
     }
 
     private static async Task<GuestConfig> ReadOwnConfigAsync(
-        RestoreDrillEntity drill,
+        StoredDrill drill,
         GuestHandle guest,
         CancellationToken cancellationToken
     )

@@ -1,6 +1,13 @@
 using System.Data.Common;
+using Dapper;
+using Jarvis.Integrations.Clusters;
+using Jarvis.Maintenance.Backups;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
+
+[module: TypeHandler(typeof(GuestType), typeof(EnumNameHandler<GuestType>))]
+[module: TypeHandler(typeof(RestoreDrillResult), typeof(EnumNameHandler<RestoreDrillResult>))]
+[module: TypeHandler(typeof(RestoreDrillCleanup), typeof(EnumNameHandler<RestoreDrillCleanup>))]
 
 namespace Jarvis.Maintenance.Backups;
 
@@ -17,61 +24,73 @@ internal sealed class RestoreDrillStore(AppDb db) : IClusterData, IGuestData
     string IClusterData.Description => "Restore test results";
 
     /// <summary>Adds a drill and applies retention. A guest's newest passed drill does not count toward its limit.</summary>
-    public Task AddAsync(RestoreDrillEntity drill, CancellationToken cancellationToken) =>
+    public Task AddAsync(StoredDrill drill, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                var drills = context.Set<RestoreDrillEntity>();
-                var cutoff = drill.StartedAt - Retention;
-                drills.Where(e => e.StartedAt < cutoff && e.Cleanup != RestoreDrillCleanup.Pending).ExecuteDelete();
-                var earlier = drills
-                    .Where(e => e.Cluster == drill.Cluster && e.Vmid == drill.Vmid)
-                    .OrderByDescending(e => e.StartedAt)
+                connection.Execute(
+                    "DELETE FROM restore_drills WHERE started_at < @cutoff AND cleanup <> 'Pending'",
+                    new { cutoff = drill.StartedAt - Retention }
+                );
+                var earlier = connection
+                    .Query<StoredDrill>(
+                        "SELECT * FROM restore_drills WHERE cluster = @Cluster AND vmid = @Vmid ORDER BY started_at DESC",
+                        new { drill.Cluster, drill.Vmid }
+                    )
                     .ToList();
                 var newestPassed = earlier.Find(e => e.Result is RestoreDrillResult.Passed);
-                var expiredIds = earlier
+                var surplus = earlier
                     .Skip(MaxPerGuest - 1)
-                    .Where(e => e != newestPassed && e.Cleanup is not RestoreDrillCleanup.Pending)
-                    .Select(e => e.Id)
-                    .ToList();
-                drills.Where(e => expiredIds.Contains(e.Id)).ExecuteDelete();
-                context.Upsert(drill);
+                    .Where(e => e != newestPassed && e.Cleanup is not RestoreDrillCleanup.Pending);
+                foreach (var expired in surplus)
+                {
+                    connection.Execute("DELETE FROM restore_drills WHERE id = @Id", new { expired.Id });
+                }
+
+                Save(connection, drill);
             },
             cancellationToken
         );
 
-    public Task SaveAsync(RestoreDrillEntity drill, CancellationToken cancellationToken) =>
-        db.WriteAsync(context => context.Upsert(drill), cancellationToken);
+    public Task SaveAsync(StoredDrill drill, CancellationToken cancellationToken) =>
+        db.WriteAsync(connection => Save(connection, drill), cancellationToken);
 
-    public Task<RestoreDrillEntity?> FindByAuditIdAsync(string auditId, CancellationToken cancellationToken) =>
+    public Task<StoredDrill?> FindByAuditIdAsync(string auditId, CancellationToken cancellationToken) =>
         db.ReadAsync(
-            context => context.Set<RestoreDrillEntity>().FirstOrDefault(e => e.AuditId == auditId),
+            connection =>
+                connection.QueryFirstOrDefault<StoredDrill>(
+                    "SELECT * FROM restore_drills WHERE audit_id = @auditId LIMIT 1",
+                    new { auditId }
+                ),
             cancellationToken
         );
 
     /// <summary>Returns the drills whose temporary guest may still exist.</summary>
-    public Task<List<RestoreDrillEntity>> GetPendingAsync(CancellationToken cancellationToken) =>
+    public Task<List<StoredDrill>> GetPendingAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(
-            context => context.Set<RestoreDrillEntity>().Where(e => e.Cleanup == RestoreDrillCleanup.Pending).ToList(),
+            connection => connection.Query<StoredDrill>("SELECT * FROM restore_drills WHERE cleanup = 'Pending'").ToList(),
             cancellationToken
         );
 
     /// <summary>Returns the newest drills of a cluster, optionally only those of the given guests.</summary>
     public Task<List<RestoreDrill>> ListAsync(string cluster, List<int>? vmids, CancellationToken cancellationToken) =>
         db.ReadAsync(
-            context =>
+            connection =>
             {
-                var drills = context.Set<RestoreDrillEntity>().Where(e => e.Cluster == cluster);
-                if (vmids is not null)
-                {
-                    drills = drills.Where(e => vmids.Contains(e.Vmid));
-                }
-
-                return drills
-                    .OrderByDescending(e => e.StartedAt)
-                    .Take(MaxListed)
-                    .ToList()
-                    .ConvertAll(e => e.ToContract());
+                var drills = vmids is null
+                    ? connection.Query<StoredDrill>(
+                        "SELECT * FROM restore_drills WHERE cluster = @cluster ORDER BY started_at DESC LIMIT @max",
+                        new { cluster, max = MaxListed }
+                    )
+                    : connection.Query<StoredDrill>(
+                        """
+                        SELECT * FROM restore_drills
+                        WHERE cluster = @cluster AND vmid IN (SELECT value FROM json_each(@vmids))
+                        ORDER BY started_at DESC LIMIT @max
+                        """,
+                        new { cluster, vmids = SqlList.From(vmids), max = MaxListed }
+                    );
+                return drills.Select(drill => drill.ToContract()).ToList();
             },
             cancellationToken
         );
@@ -85,39 +104,53 @@ internal sealed class RestoreDrillStore(AppDb db) : IClusterData, IGuestData
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<RestoreTestResult>>(
-            context =>
-            {
-                var drills = context.Set<RestoreDrillEntity>().Where(e => e.Cluster == cluster);
-                return drills
-                    .Where(e => e.Result == RestoreDrillResult.Passed || e.Result == RestoreDrillResult.Failed)
-                    .Where(e => !drills.Any(n => n.Vmid == e.Vmid && n.Result == e.Result && n.StartedAt > e.StartedAt))
-                    .Select(e => new RestoreTestResult(
-                        e.Vmid,
-                        e.FinishedAt!.Value,
-                        e.Result == RestoreDrillResult.Passed ? null : e.Message,
-                        e.BackupAt
-                    ))
-                    .ToList();
-            },
+            connection =>
+                connection
+                    .Query<RestoreTestResult>(
+                        """
+                        SELECT vmid, finished_at, iif(result = 'Passed', NULL, message) AS error, backup_at
+                        FROM restore_drills AS drill
+                        WHERE cluster = @cluster AND result IN ('Passed', 'Failed') AND NOT EXISTS (
+                            SELECT 1 FROM restore_drills
+                            WHERE cluster = @cluster AND vmid = drill.vmid AND result = drill.result
+                                AND started_at > drill.started_at)
+                        """,
+                        new { cluster }
+                    )
+                    .ToList(),
             cancellationToken
         );
 
     /// <summary>Keeps a drill whose guest still exists, so that the guest is removed if the cluster is added again.</summary>
-    public void DeleteRows(AppDbContext context, string key) =>
-        context
-            .Set<RestoreDrillEntity>()
-            .Where(e => e.Cluster == key && e.Cleanup != RestoreDrillCleanup.Pending)
-            .ExecuteDelete();
+    public void DeleteRows(SqliteConnection connection, string key) =>
+        connection.Execute("DELETE FROM restore_drills WHERE cluster = @key AND cleanup <> 'Pending'", new { key });
 
     Task IGuestData.DeleteAsync(GuestKey guest, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context
-                    .Set<RestoreDrillEntity>()
-                    .Where(e =>
-                        e.Cluster == guest.Cluster && e.Vmid == guest.Vmid && e.Cleanup != RestoreDrillCleanup.Pending
-                    )
-                    .ExecuteDelete(),
+            connection =>
+                connection.Execute(
+                    "DELETE FROM restore_drills WHERE cluster = @Cluster AND vmid = @Vmid AND cleanup <> 'Pending'",
+                    new { guest.Cluster, guest.Vmid }
+                ),
             cancellationToken
+        );
+
+    private static void Save(SqliteConnection connection, StoredDrill drill) =>
+        connection.Execute(
+            """
+            INSERT INTO restore_drills (
+                id, audit_id, cluster, vmid, name, type, volume, backup_at, node, storage, temporary_vmid, started_at,
+                request_expires_at, disks, finished_at, restore_seconds, boot_seconds, result, message, cleanup,
+                cleanup_message)
+            VALUES (
+                @Id, @AuditId, @Cluster, @Vmid, @Name, @Type, @Volume, @BackupAt, @Node, @Storage, @TemporaryVmid,
+                @StartedAt, @RequestExpiresAt, @Disks, @FinishedAt, @RestoreSeconds, @BootSeconds, @Result, @Message,
+                @Cleanup, @CleanupMessage)
+            ON CONFLICT (id) DO UPDATE SET
+                request_expires_at = @RequestExpiresAt, disks = @Disks, finished_at = @FinishedAt,
+                restore_seconds = @RestoreSeconds, boot_seconds = @BootSeconds, result = @Result, message = @Message,
+                cleanup = @Cleanup, cleanup_message = @CleanupMessage
+            """,
+            drill
         );
 }

@@ -4,6 +4,7 @@ using Jarvis.Integrations.Hosts;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Jarvis.Safety;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Maintenance.Backups;
 
@@ -138,7 +139,7 @@ internal sealed class HostConfigService(
         }
     }
 
-    public void DeleteRows(AppDbContext context, string key) => HostConfigStore.Delete(context, key, null);
+    public void DeleteRows(SqliteConnection connection, string key) => HostConfigStore.Delete(connection, key, null);
 
     // Also waits for a running backup, and deletes its version.
     public Task OnDeletedAsync(string key) => DeleteAsync(key, null, CancellationToken.None);

@@ -1,10 +1,9 @@
-using System.Linq.Expressions;
 using System.Text.Json;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Guests;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Maintenance.GuestChanges;
 
@@ -40,36 +39,25 @@ internal sealed class GuestChangeStore(
             .. passwords?.Select(pair => new GeneratedPassword(pair.Key, pair.Value)) ?? [],
         ]);
         IReadOnlyList<PlanBlock> escaped = [.. blocks.Select(block => block.Escape())];
-        var row = new GuestChangeEntity
-        {
-            Id = change.Id,
-            Cluster = change.Cluster,
-            Vmid = change.Vmid,
-            AuditId = change.AuditId,
-            StartedAt = change.StartedAt,
-            Document = JsonSerializer.Serialize(change, Json.GuestChange),
-            Blocks = JsonSerializer.Serialize(escaped, Json.IReadOnlyListPlanBlock),
-            Output = "",
-            Undo = undo is null ? null : Protect(change.Id, undo),
-            Passwords =
-                list.Items.Count == 0
-                    ? null
-                    : protector.Protect(
-                        GetPurpose(change.Id, "passwords"),
-                        JsonSerializer.Serialize(list, Json.GeneratedPasswordList)
-                    ),
-        };
+        var encryptedPasswords =
+            list.Items.Count == 0
+                ? null
+                : protector.Protect(
+                    GetPurpose(change.Id, "passwords"),
+                    JsonSerializer.Serialize(list, Json.GeneratedPasswordList)
+                );
+        var row = new GuestChangeRow(
+            JsonSerializer.Serialize(change, Json.GuestChange),
+            encryptedPasswords,
+            change.StartedAt
+        );
+        var blocksJson = JsonSerializer.Serialize(escaped, Json.IReadOnlyListPlanBlock);
+        var encryptedUndo = undo is null ? null : Protect(change.Id, undo);
         return db.WriteAsync(
-            context =>
+            connection =>
             {
-                context.Insert(row);
-                var rows = context.Set<GuestChangeEntity>().Where(e => e.Cluster == row.Cluster && e.Vmid == row.Vmid);
-                foreach (
-                    var id in rows.OrderByDescending(e => e.StartedAt).Skip(MaxPerGuest).Select(e => e.Id).ToList()
-                )
-                {
-                    Select(context, id).ExecuteDelete();
-                }
+                GuestChangeTable.Insert(connection, change, row, blocksJson, encryptedUndo);
+                GuestChangeTable.DeleteForGuest(connection, change.Cluster, change.Vmid, keep: MaxPerGuest);
             },
             CancellationToken.None
         );
@@ -80,13 +68,7 @@ internal sealed class GuestChangeStore(
     {
         var document = JsonSerializer.Serialize(change, Json.GuestChange);
         return db.WriteAsync(
-            context =>
-                Select(context, change.Id)
-                    .ExecuteUpdate(update =>
-                        update
-                            .SetProperty(e => e.Document, document)
-                            .SetProperty(e => e.Output, e => output ?? e.Output)
-                    ),
+            connection => GuestChangeTable.Update(connection, change.Id, document, output),
             CancellationToken.None
         );
     }
@@ -94,19 +76,16 @@ internal sealed class GuestChangeStore(
     public Task UpdateUndoAsync(Guid id, GuestChangeUndo undo)
     {
         var value = Protect(id, undo);
-        return db.WriteAsync(
-            context => Select(context, id).ExecuteUpdate(update => update.SetProperty(e => e.Undo, value)),
-            CancellationToken.None
-        );
+        return db.WriteAsync(connection => GuestChangeTable.UpdateUndo(connection, id, value), CancellationToken.None);
     }
 
     /// <summary>Returns the change of a run as it is stored.</summary>
     public async Task<GuestChange?> FindRunAsync(string auditId, CancellationToken cancellationToken) =>
-        (await ReadAsync(e => e.AuditId == auditId, cancellationToken)).FirstOrDefault();
+        (await ReadAsync(connection => GuestChangeTable.ListForRun(connection, auditId), cancellationToken)).FirstOrDefault();
 
     /// <summary>Returns the changes of a guest as they are stored, newest first.</summary>
     public Task<List<GuestChange>> ListStoredAsync(string cluster, int vmid, CancellationToken cancellationToken) =>
-        ReadAsync(e => e.Cluster == cluster && e.Vmid == vmid, cancellationToken);
+        ReadAsync(connection => GuestChangeTable.List(connection, cluster, vmid), cancellationToken);
 
     /// <summary>Lists the changes of one guest, or of all in the caller's scope, newest first.</summary>
     public async Task<List<GuestChange>> ListAsync(LiveCluster cluster, int? vmid, CancellationToken cancellationToken)
@@ -114,7 +93,7 @@ internal sealed class GuestChangeStore(
         // A run that ends during the read must not appear as interrupted.
         var before = runs.All;
         var key = cluster.Key;
-        var changes = await ReadAsync(e => e.Cluster == key && (vmid == null || e.Vmid == vmid), cancellationToken);
+        var changes = await ReadAsync(connection => GuestChangeTable.List(connection, key, vmid), cancellationToken);
         var active = runs.All.Concat(before).SelectMany(run => run.RecordIds).ToHashSet();
         var existing = await restorePoints.ListRestorePointNamesAsync(key, cancellationToken);
         return
@@ -140,10 +119,7 @@ internal sealed class GuestChangeStore(
     )
     {
         var change = (await ListAsync(cluster, vmid, cancellationToken)).Find(change => change.Id == id);
-        var row = await db.ReadAsync(
-            context => Select(context, id).Select(e => new { e.Blocks, e.Output }).FirstOrDefault(),
-            cancellationToken
-        );
+        var row = await db.ReadAsync(connection => GuestChangeTable.FindDetails(connection, id), cancellationToken);
         return change is null || row is null
             ? null
             : new(change, JsonSerializer.Deserialize(row.Blocks, Json.IReadOnlyListPlanBlock)!, row.Output);
@@ -162,10 +138,7 @@ internal sealed class GuestChangeStore(
             id is null ? candidate.CanUndo : Guid.TryParse(id, out var parsed) && candidate.Id == parsed
         );
         var changeId = change?.Id ?? Guid.Empty;
-        var stored = await db.ReadAsync(
-            context => Select(context, changeId).Select(e => e.Undo).FirstOrDefault(),
-            cancellationToken
-        );
+        var stored = await db.ReadAsync(connection => GuestChangeTable.FindUndo(connection, changeId), cancellationToken);
         if (change is { CanUndo: true } && stored is not null && !protector.IsLost(stored))
         {
             return (
@@ -200,11 +173,11 @@ internal sealed class GuestChangeStore(
     /// <summary>Returns the passwords of a change and deletes them. Null if they were already viewed or have expired.</summary>
     public Task<GeneratedPasswordList?> TakePasswordsAsync(Guid id) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                var row = Select(context, id).Select(e => new { e.Passwords, e.StartedAt }).FirstOrDefault();
+                var row = GuestChangeTable.Find(connection, id);
                 var passwords = row is null ? null : ReadPasswords(id, row.Passwords, row.StartedAt);
-                Select(context, id).ExecuteUpdate(update => update.SetProperty(e => e.Passwords, (string?)null));
+                GuestChangeTable.DeletePasswords(connection, id);
                 return passwords;
             },
             CancellationToken.None
@@ -213,34 +186,19 @@ internal sealed class GuestChangeStore(
     public async Task DeleteExpiredPasswordsAsync(CancellationToken cancellationToken)
     {
         var cutoff = time.GetUtcNow() - PasswordLifetime;
-        if (await db.ReadAsync(context => SelectExpired(context).Any(), cancellationToken))
+        if (await db.ReadAsync(connection => GuestChangeTable.HasPasswordsBefore(connection, cutoff), cancellationToken))
         {
-            await db.WriteAsync(
-                context =>
-                    SelectExpired(context).ExecuteUpdate(update => update.SetProperty(e => e.Passwords, (string?)null)),
-                cancellationToken
-            );
+            await db.WriteAsync(connection => GuestChangeTable.DeletePasswordsBefore(connection, cutoff), cancellationToken);
         }
-
-        IQueryable<GuestChangeEntity> SelectExpired(AppDbContext context) =>
-            context.Set<GuestChangeEntity>().Where(e => e.Passwords != null && e.StartedAt < cutoff);
     }
 
-    public void DeleteRows(AppDbContext context, string key) =>
-        context.Set<GuestChangeEntity>().Where(e => e.Cluster == key).ExecuteDelete();
+    public void DeleteRows(SqliteConnection connection, string key) => GuestChangeTable.DeleteForCluster(connection, key);
 
     public Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context
-                    .Set<GuestChangeEntity>()
-                    .Where(e => e.Cluster == guest.Cluster && e.Vmid == guest.Vmid)
-                    .ExecuteDelete(),
+            connection => GuestChangeTable.DeleteForGuest(connection, guest.Cluster, guest.Vmid, keep: 0),
             cancellationToken
         );
-
-    private static IQueryable<GuestChangeEntity> Select(AppDbContext context, Guid id) =>
-        context.Set<GuestChangeEntity>().Where(e => e.Id == id);
 
     private static string GetPurpose(Guid id, string part) => $"guest-change/{id}/{part}";
 
@@ -256,20 +214,11 @@ internal sealed class GuestChangeStore(
             );
 
     private async Task<List<GuestChange>> ReadAsync(
-        Expression<Func<GuestChangeEntity, bool>> filter,
+        Func<SqliteConnection, List<GuestChangeRow>> read,
         CancellationToken cancellationToken
     )
     {
-        var rows = await db.ReadAsync(
-            context =>
-                context
-                    .Set<GuestChangeEntity>()
-                    .Where(filter)
-                    .OrderByDescending(e => e.StartedAt)
-                    .Select(e => new { e.Document, e.Passwords })
-                    .ToList(),
-            cancellationToken
-        );
+        var rows = await db.ReadAsync(read, cancellationToken);
         return
         [
             .. from row in rows

@@ -1,35 +1,32 @@
-using System.Collections.Concurrent;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Maintenance.Power;
 
-/// <summary>
-/// Stores the open and the latest completed sequences of each cluster. They are cached, because workers read them
-/// often and need them while the database is unavailable.
-/// </summary>
-internal sealed class PowerSequenceStore(AppDb db, LongRunTracker runs)
-    : RunRecordStore<PowerSequence, PowerSequenceEntity>(db, runs, PowerJson.Default)
+/// <summary>Stores the open and the latest completed sequences of each cluster.</summary>
+internal sealed class PowerSequenceStore(Documents<PowerSequence> documents, LongRunTracker runs)
+    : RunRecordStore<PowerSequence>(documents, runs)
 {
     private const int MaxCompletedPerCluster = 10;
 
-    private ConcurrentDictionary<Guid, PowerSequence>? _cache;
-
-    /// <summary>Raised after the result of <see cref="ListCached"/> has changed.</summary>
-    public event Action? Changed;
-
-    public override string Description => "Shutdown history, and the record of what a shutdown must still restore";
-
-    public override async Task<List<PowerSequence>> ListAsync(string cluster, CancellationToken cancellationToken)
+    public static readonly DocumentKind<PowerSequence> Kind = CreateKind("power-sequence", PowerJson.Default.PowerSequence) with
     {
-        await LoadAsync(cancellationToken);
-        return ListCached(cluster);
+        // Workers read the sequences often, and need them while the database is unavailable.
+        IsCached = true,
+        Retention = new(MaxCompletedPerCluster, sequence => sequence.UpdatedAt, sequence => sequence.IsOpen()),
+        ClusterLabel = "Shutdown history, and the record of what a shutdown must still restore",
+    };
+
+    public event Action<DocumentChange<PowerSequence>>? Changed
+    {
+        add => Documents.Changed += value;
+        remove => Documents.Changed -= value;
     }
 
-    /// <summary>Like <see cref="ListAsync"/>, but empty until the sequences have been loaded.</summary>
+    /// <summary>Returns the sequences of a cluster, newest first. Empty while they cannot be read.</summary>
     public List<PowerSequence> ListCached(string cluster) =>
         [
-            .. (Volatile.Read(ref _cache)?.Values ?? [])
+            .. (Documents.ListCached() ?? [])
                 .Where(sequence => sequence.Cluster == cluster)
                 .OrderByDescending(sequence => sequence.StartedAt),
         ];
@@ -43,48 +40,8 @@ internal sealed class PowerSequenceStore(AppDb db, LongRunTracker runs)
 
     /// <summary>Changes the latest version of a sequence, unless it has been deleted.</summary>
     public Task UpdateAsync(Guid id, Func<PowerSequence, PowerSequence> change) =>
-        SaveAsync(() => Volatile.Read(ref _cache)?.GetValueOrDefault(id) is { } latest ? change(latest) : null);
+        Documents.UpdateAsync(id.ToString(), change, CancellationToken.None);
 
-    public override async Task SaveAsync(Func<PowerSequence?> getLatest)
-    {
-        await LoadAsync(CancellationToken.None);
-        await base.SaveAsync(getLatest);
-    }
-
-    public override async Task OnDeletedAsync(string key)
-    {
-        await LoadAsync(CancellationToken.None);
-        ListCached(key).ForEach(sequence => _cache!.TryRemove(sequence.Id, out _));
-        Changed?.Invoke();
-    }
-
-    public async Task LoadAsync(CancellationToken cancellationToken)
-    {
-        if (Volatile.Read(ref _cache) is null)
-        {
-            var stored = await ReadAsync(_ => true, cancellationToken);
-            Interlocked.CompareExchange(ref _cache, new(stored.ToDictionary(sequence => sequence.Id)), null);
-            Changed?.Invoke();
-        }
-    }
-
-    protected override PowerSequenceEntity CreateRow(PowerSequence record) => new();
-
-    protected override List<Guid> FindExpired(PowerSequence saved, IQueryable<PowerSequenceEntity> rows) =>
-        [
-            .. ListCached(saved.Cluster)
-                .Where(other => other.Id != saved.Id)
-                .Prepend(saved)
-                .Where(sequence => !sequence.IsOpen())
-                .OrderByDescending(sequence => sequence.UpdatedAt)
-                .Skip(MaxCompletedPerCluster)
-                .Select(sequence => sequence.Id),
-        ];
-
-    protected override void OnSaved(PowerSequence record, List<Guid> expired)
-    {
-        _cache![record.Id] = record;
-        expired.ForEach(id => _cache.TryRemove(id, out _));
-        Changed?.Invoke();
-    }
+    /// <summary>Fills the cache, or throws if the sequences cannot be read.</summary>
+    public Task LoadAsync(CancellationToken cancellationToken) => Documents.ListAsync(cancellationToken);
 }

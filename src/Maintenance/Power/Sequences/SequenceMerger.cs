@@ -30,7 +30,12 @@ internal static class SequenceMerger
     {
         if (current.Identity is null)
         {
-            return earlier with { Node = current.Node, WasRunning = earlier.WasRunning || current.WasRunning };
+            return earlier with
+            {
+                Node = current.Node,
+                WasRunning = earlier.WasRunning || current.WasRunning,
+                IsProtected = current.IsProtected,
+            };
         }
 
         if (earlier.Identity is not null && earlier.Identity != current.Identity)

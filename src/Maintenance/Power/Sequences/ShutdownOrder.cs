@@ -13,7 +13,40 @@ public sealed record ShutdownSettings(
     int TimeoutSeconds = 120,
     int? JarvisGuest = null,
     bool JarvisOutside = false
-);
+)
+{
+    [Limit("Shortest guest timeout that you can set in the shutdown order")]
+    private const int MinTimeoutSeconds = 10;
+
+    [Limit("Longest guest timeout that you can set in the shutdown order")]
+    private const int MaxTimeoutSeconds = 1800;
+
+    internal static ApiError CreateError(string detail) => ApiError.BadRequest("POWER_ORDER_INVALID", detail);
+
+    /// <summary>Checks what does not depend on the cluster's guests.</summary>
+    internal ApiError? Validate()
+    {
+        if (TimeoutSeconds is < MinTimeoutSeconds or > MaxTimeoutSeconds)
+        {
+            return CreateError($"The timeout must be {MinTimeoutSeconds} to {MaxTimeoutSeconds} seconds.");
+        }
+
+        if (Stages?.Any(stage => stage is null or { Count: 0 }) is true)
+        {
+            return CreateError("Each stage needs at least one guest.");
+        }
+
+        var vmids = Stages?.SelectMany(stage => stage).ToList() ?? [];
+        if (vmids.Distinct().Count() < vmids.Count)
+        {
+            return CreateError("A guest can be in only one stage.");
+        }
+
+        return JarvisGuest is not null && JarvisOutside
+            ? CreateError("Jarvis cannot run both in a guest and outside the cluster.")
+            : null;
+    }
+}
 
 /// <summary>Orders the guests of a shutdown across all nodes, and estimates its duration.</summary>
 internal static class ShutdownOrder

@@ -7,17 +7,21 @@ using Jarvis.Platform.Core;
 namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Stores the latest guest updates of each cluster.</summary>
-internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs, ManagedSnapshotStore restorePoints)
-    : RunRecordStore<GuestUpdate, GuestUpdateEntity>(db, runs, GuestUpdatesJson.Default),
+internal sealed class GuestUpdateStore(Documents<GuestUpdate> documents, LongRunTracker runs, ManagedSnapshotStore restorePoints)
+    : RunRecordStore<GuestUpdate>(documents, runs),
         IRollbackRecorder
 {
     [Limit("Stored results of guest updates per cluster")]
     private const int MaxPerCluster = 500;
 
-    public override string Description => "Guest update history";
+    public static readonly DocumentKind<GuestUpdate> Kind = CreateKind("guest-update", GuestUpdatesJson.Default.GuestUpdate) with
+    {
+        Retention = new(MaxPerCluster, update => update.StartedAt),
+        ClusterLabel = "Guest update history",
+    };
 
-    public Task<List<GuestUpdate>> ListRunAsync(string auditId, CancellationToken cancellationToken) =>
-        ReadAsync(row => row.AuditId == auditId, cancellationToken);
+    public async Task<List<GuestUpdate>> ListRunAsync(string auditId, CancellationToken cancellationToken) =>
+        [.. (await Documents.ListAsync(cancellationToken)).Where(update => update.AuditId == auditId)];
 
     /// <summary>Lists the updates of the guests in the caller's scope, newest first.</summary>
     public async Task<GuestUpdateList> ListProgressAsync(
@@ -51,8 +55,7 @@ internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs, ManagedSna
     {
         try
         {
-            var cluster = rollback.Cluster;
-            var updates = await ReadAsync(row => row.Cluster == cluster, CancellationToken.None);
+            var updates = await ListAsync(rollback.Cluster, CancellationToken.None);
             foreach (var update in updates.Where(update => IsReverted(update, rollback)))
             {
                 var message =
@@ -65,12 +68,6 @@ internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs, ManagedSna
             // The rollback has succeeded, and the audit log has it.
         }
     }
-
-    protected override GuestUpdateEntity CreateRow(GuestUpdate record) =>
-        new() { AuditId = record.AuditId, StartedAt = record.StartedAt };
-
-    protected override List<Guid> FindExpired(GuestUpdate saved, IQueryable<GuestUpdateEntity> rows) =>
-        [.. rows.OrderByDescending(e => e.StartedAt).Skip(MaxPerCluster).Select(e => e.Id)];
 
     /// <summary>A rollback reverts the update that took the snapshot, and every later one that changed the guest.</summary>
     private static bool IsReverted(GuestUpdate update, GuestRollback rollback)

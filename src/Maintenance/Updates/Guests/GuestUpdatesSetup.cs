@@ -9,7 +9,8 @@ internal static class GuestUpdatesSetup
     public static IHostApplicationBuilder AddGuestUpdates(this IHostApplicationBuilder builder)
     {
         builder
-            .Services.AddClusterData<GuestUpdateStore>()
+            .Services.AddDocuments(GuestUpdateStore.Kind)
+            .AddSingleton<GuestUpdateStore>()
             .AddSingleton<GuestUpdateReporter>()
             .AddSingleton<GuestUpdatePlanner>()
             .AddSingleton<GuestUpdateObstacles>()

@@ -4,13 +4,17 @@ using Jarvis.Platform.Core;
 namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Stores the latest rolling updates of each cluster.</summary>
-internal sealed class RollingUpdateStore(AppDb db, LongRunTracker runs)
-    : RunRecordStore<RollingUpdate, RollingUpdateEntity>(db, runs, RollingUpdatesJson.Default)
+internal sealed class RollingUpdateStore(Documents<RollingUpdate> documents, LongRunTracker runs)
+    : RunRecordStore<RollingUpdate>(documents, runs)
 {
     [Limit("Stored rolling updates per cluster")]
     private const int MaxPerCluster = 20;
 
-    public override string Description => "Rolling update history";
+    public static readonly DocumentKind<RollingUpdate> Kind = CreateKind("rolling-update", RollingUpdatesJson.Default.RollingUpdate) with
+    {
+        Retention = new(MaxPerCluster, update => update.StartedAt),
+        ClusterLabel = "Rolling update history",
+    };
 
     public async Task<RollingUpdate?> FindLatestAsync(string cluster, CancellationToken cancellationToken) =>
         (await ListAsync(cluster, cancellationToken)).FirstOrDefault();
@@ -38,9 +42,4 @@ internal sealed class RollingUpdateStore(AppDb db, LongRunTracker runs)
 
         return new([.. items.OrderByDescending(u => u.StartedAt)]);
     }
-
-    protected override RollingUpdateEntity CreateRow(RollingUpdate record) => new() { StartedAt = record.StartedAt };
-
-    protected override List<Guid> FindExpired(RollingUpdate saved, IQueryable<RollingUpdateEntity> rows) =>
-        [.. rows.OrderByDescending(e => e.StartedAt).Skip(MaxPerCluster).Select(e => e.Id)];
 }

@@ -8,7 +8,8 @@ internal static class RollingUpdatesSetup
     public static IHostApplicationBuilder AddRollingUpdates(this IHostApplicationBuilder builder)
     {
         builder
-            .Services.AddClusterData<RollingUpdateStore>()
+            .Services.AddDocuments(RollingUpdateStore.Kind)
+            .AddSingleton<RollingUpdateStore>()
             .AddSingleton<RollingUpdateReporter>()
             .AddSingleton<RollingUpdateChecks>()
             .AddSingleton<RollingUpdatePlanner>()

@@ -7,7 +7,7 @@ using Jarvis.Safety;
 namespace Jarvis.Operations.Guests;
 
 /// <summary>A restore point that is deleted before a migration.</summary>
-internal sealed record SnapshotDeletion(GuestHandle Handle, ManagedSnapshotEntity Snapshot)
+internal sealed record SnapshotDeletion(GuestHandle Handle, ManagedSnapshot Snapshot)
 {
     /// <summary>Binds an approval to this snapshot, and not to a later one with its name.</summary>
     public string Binding =>
@@ -114,7 +114,7 @@ internal sealed class SnapshotDeletionPolicy
     private static Change ToChange(SnapshotDeletion deletion) =>
         new(deletion.DisplayName, $"restore point from {Timestamps.Format(deletion.Snapshot.CreatedAt)}", "deleted");
 
-    private static string DescribeOwners(SnapshotObstacle obstacle, List<ManagedSnapshotEntity> own) =>
+    private static string DescribeOwners(SnapshotObstacle obstacle, List<ManagedSnapshot> own) =>
         own.Count == 0
             ? ""
             : " Jarvis deletes only its own restore points, and not "

@@ -7,7 +7,7 @@ using Jarvis.Safety;
 namespace Jarvis.Operations.Guests;
 
 /// <summary>The restore points of a guest that are due for deletion, and those of which only the record is left.</summary>
-internal sealed record RestorePointReview(List<ManagedSnapshotEntity> Expired, List<ManagedSnapshotEntity> Gone);
+internal sealed record RestorePointReview(List<ManagedSnapshot> Expired, List<ManagedSnapshot> Gone);
 
 /// <summary>Applies <see cref="RestorePointRule"/> to the restore points that Jarvis has recorded, and deletes them.</summary>
 internal sealed class ManagedSnapshotService(
@@ -20,7 +20,7 @@ internal sealed class ManagedSnapshotService(
     private const int MaxListedNames = 5;
 
     /// <summary>Returns the records of those snapshots that are restore points. A name alone does not identify one.</summary>
-    public async Task<List<ManagedSnapshotEntity>> FindAsync(
+    public async Task<List<ManagedSnapshot>> FindAsync(
         GuestHandle handle,
         IEnumerable<Proxmox.Wire.Snapshot> snapshots,
         CancellationToken cancellationToken
@@ -33,7 +33,7 @@ internal sealed class ManagedSnapshotService(
             [
                 .. snapshots
                     .Select(s => recorded.Find(r => r.Name == s.Name && r.SnapTime == s.SnapTime))
-                    .OfType<ManagedSnapshotEntity>(),
+                    .OfType<ManagedSnapshot>(),
             ];
         }
         catch (DbException)
@@ -131,8 +131,8 @@ internal sealed class ManagedSnapshotService(
         var snapshots = points.Exists(point => !point.IsBackup)
             ? await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)
             : [];
-        List<ManagedSnapshotEntity> expired = [];
-        List<ManagedSnapshotEntity> gone = [];
+        List<ManagedSnapshot> expired = [];
+        List<ManagedSnapshot> gone = [];
         foreach (var point in points)
         {
             var exists = point.IsBackup
@@ -156,7 +156,7 @@ internal sealed class ManagedSnapshotService(
     }
 
     /// <summary>Deletes the records of the restore points that are gone, and returns those that are due for deletion.</summary>
-    public async Task<List<ManagedSnapshotEntity>> ReconcileAsync(
+    public async Task<List<ManagedSnapshot>> ReconcileAsync(
         GuestHandle handle,
         CancellationToken cancellationToken
     )
@@ -171,13 +171,13 @@ internal sealed class ManagedSnapshotService(
     }
 
     /// <summary>Returns the restore points that it has deleted.</summary>
-    public async Task<List<ManagedSnapshotEntity>> DeleteExpiredAsync(
+    public async Task<List<ManagedSnapshot>> DeleteExpiredAsync(
         GuestHandle handle,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        List<ManagedSnapshotEntity> deleted = [];
+        List<ManagedSnapshot> deleted = [];
         foreach (var point in await ReconcileAsync(handle, cancellationToken))
         {
             if (!point.IsBackup)
@@ -203,7 +203,7 @@ internal sealed class ManagedSnapshotService(
     /// <exception cref="TaskFailedException">Proxmox could not delete the snapshot.</exception>
     public async Task DeleteAsync(
         GuestHandle handle,
-        ManagedSnapshotEntity snapshot,
+        ManagedSnapshot snapshot,
         ToolRun run,
         CancellationToken cancellationToken
     )
@@ -221,7 +221,7 @@ internal sealed class ManagedSnapshotService(
     }
 
     /// <summary>Returns "snapshot a" or "restore points a and b".</summary>
-    public static string Describe(List<ManagedSnapshotEntity> points) =>
+    public static string Describe(List<ManagedSnapshot> points) =>
         points is [var only]
             ? only.Describe()
             : $"restore points {NameList.Format([.. points.Select(point => point.Name)], MaxListedNames)}";

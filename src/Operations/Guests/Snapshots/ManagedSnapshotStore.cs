@@ -1,8 +1,8 @@
 using System.Data.Common;
+using Dapper;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Proxmox;
-using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Operations.Guests;
 
@@ -36,19 +36,16 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuest
         InsertAsync(cluster, vmid, volume, snapTime: 0, scheduleId: null, CancellationToken.None);
 
     /// <summary>Stores the outcome and the expiry of restore points.</summary>
-    public Task SaveRetentionAsync(IReadOnlyList<ManagedSnapshotEntity> points) =>
+    public Task SaveRetentionAsync(IReadOnlyList<ManagedSnapshot> points) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
                 foreach (var point in points)
                 {
-                    var (id, outcome, expiresAt) = (point.Id, point.Outcome, point.ExpiresAt);
-                    context
-                        .Set<ManagedSnapshotEntity>()
-                        .Where(e => e.Id == id)
-                        .ExecuteUpdate(update =>
-                            update.SetProperty(e => e.Outcome, outcome).SetProperty(e => e.ExpiresAt, expiresAt)
-                        );
+                    connection.Execute(
+                        "UPDATE managed_snapshots SET outcome = @Outcome, expires_at = @ExpiresAt WHERE id = @Id",
+                        new { point.Id, point.Outcome, point.ExpiresAt }
+                    );
                 }
             },
             CancellationToken.None
@@ -71,7 +68,7 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuest
             .ToHashSet();
 
     /// <summary>Returns the restore points of a guest, oldest first.</summary>
-    public async Task<List<ManagedSnapshotEntity>> ListRestorePointsAsync(
+    public async Task<List<ManagedSnapshot>> ListRestorePointsAsync(
         string cluster,
         int vmid,
         CancellationToken cancellationToken
@@ -84,28 +81,35 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuest
         ];
 
     /// <summary>Returns the records of a schedule, or of restore points for null, oldest first.</summary>
-    public Task<List<ManagedSnapshotEntity>> ListAsync(
+    public Task<List<ManagedSnapshot>> ListAsync(
         string cluster,
         string? scheduleId,
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync(
-            context =>
-                context
-                    .Set<ManagedSnapshotEntity>()
-                    .Where(e => e.Cluster == cluster && e.ScheduleId == scheduleId)
-                    .OrderBy(e => e.Id)
+            connection =>
+                connection
+                    .Query<ManagedSnapshot>(
+                        "SELECT * FROM managed_snapshots WHERE cluster = @cluster AND schedule_id IS @scheduleId ORDER BY id",
+                        new { cluster, scheduleId }
+                    )
                     .ToList(),
             cancellationToken
         );
 
-    public Task<List<ManagedSnapshotEntity>> ListForGuestAsync(
+    public Task<List<ManagedSnapshot>> ListForGuestAsync(
         string cluster,
         int vmid,
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync(
-            context => context.Set<ManagedSnapshotEntity>().Where(e => e.Cluster == cluster && e.Vmid == vmid).ToList(),
+            connection =>
+                connection
+                    .Query<ManagedSnapshot>(
+                        "SELECT * FROM managed_snapshots WHERE cluster = @cluster AND vmid = @vmid ORDER BY id",
+                        new { cluster, vmid }
+                    )
+                    .ToList(),
             cancellationToken
         );
 
@@ -115,11 +119,9 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuest
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync(
-            context =>
-                context
-                    .Set<ManagedSnapshotEntity>()
-                    .Where(e => e.Cluster == cluster)
-                    .AsEnumerable()
+            connection =>
+                connection
+                    .Query<ManagedSnapshot>("SELECT * FROM managed_snapshots WHERE cluster = @cluster", new { cluster })
                     .Select(e => (e.Vmid, e.Name, e.SnapTime))
                     .ToHashSet(),
             cancellationToken
@@ -127,7 +129,7 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuest
 
     public Task DeleteAsync(long id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context => context.Set<ManagedSnapshotEntity>().Where(e => e.Id == id).ExecuteDelete(),
+            connection => connection.Execute("DELETE FROM managed_snapshots WHERE id = @id", new { id }),
             cancellationToken
         );
 
@@ -137,11 +139,11 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuest
         try
         {
             await db.WriteAsync(
-                context =>
-                    context
-                        .Set<ManagedSnapshotEntity>()
-                        .Where(e => e.Cluster == cluster && e.Vmid == vmid && e.Name == name)
-                        .ExecuteDelete(),
+                connection =>
+                    connection.Execute(
+                        "DELETE FROM managed_snapshots WHERE cluster = @cluster AND vmid = @vmid AND name = @name",
+                        new { cluster, vmid, name }
+                    ),
                 CancellationToken.None
             );
         }
@@ -153,11 +155,11 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuest
 
     Task IGuestData.DeleteAsync(GuestKey guest, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context
-                    .Set<ManagedSnapshotEntity>()
-                    .Where(e => e.Cluster == guest.Cluster && e.Vmid == guest.Vmid)
-                    .ExecuteDelete(),
+            connection =>
+                connection.Execute(
+                    "DELETE FROM managed_snapshots WHERE cluster = @Cluster AND vmid = @Vmid",
+                    new { guest.Cluster, guest.Vmid }
+                ),
             cancellationToken
         );
 
@@ -170,21 +172,16 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuest
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync(
-            context =>
-            {
-                context.Insert(
-                    new ManagedSnapshotEntity
-                    {
-                        Cluster = cluster,
-                        Vmid = vmid,
-                        Name = name,
-                        SnapTime = snapTime,
-                        ScheduleId = scheduleId,
-                        CreatedAt = time.GetUtcNow(),
-                    }
-                );
-                context.Set<ManagedSnapshotEntity>().OrderByDescending(e => e.Id).Skip(MaxRecords).ExecuteDelete();
-            },
+            connection =>
+                connection.Execute(
+                    """
+                    INSERT INTO managed_snapshots (cluster, vmid, name, snap_time, schedule_id, created_at)
+                    VALUES (@cluster, @vmid, @name, @snapTime, @scheduleId, @createdAt);
+                    DELETE FROM managed_snapshots
+                    WHERE id <= (SELECT id FROM managed_snapshots ORDER BY id DESC LIMIT 1 OFFSET @max)
+                    """,
+                    new { cluster, vmid, name, snapTime, scheduleId, createdAt = time.GetUtcNow(), max = MaxRecords }
+                ),
             cancellationToken
         );
 }

@@ -37,11 +37,11 @@ internal static class RestorePointRule
     private static readonly TimeSpan UnresolvedRetention = TimeSpan.FromDays(30);
 
     /// <summary>Whether a user may need the restore point for a repair, so that no cleanup proposes to delete it.</summary>
-    public static bool IsNeeded(ManagedSnapshotEntity point) =>
+    public static bool IsNeeded(ManagedSnapshot point) =>
         point.Outcome is ChangeOutcome.Unresolved or ChangeOutcome.Unverified;
 
     /// <summary>Whether the change is running, or has failed and nothing has superseded it, which would set an expiry.</summary>
-    public static bool BlocksMigration(ManagedSnapshotEntity point) =>
+    public static bool BlocksMigration(ManagedSnapshot point) =>
         point.Outcome is ChangeOutcome.Unresolved && point.ExpiresAt is null;
 
     /// <summary>Returns how long a change's own restore point is kept, or null if it has no expiry.</summary>
@@ -55,7 +55,7 @@ internal static class RestorePointRule
 
     /// <summary>Sets the expiry of a guest's earlier restore points, oldest first, when a change ends.</summary>
     public static void Supersede(
-        IReadOnlyList<ManagedSnapshotEntity> earlier,
+        IReadOnlyList<ManagedSnapshot> earlier,
         ChangeOutcome outcome,
         DateTimeOffset now
     )

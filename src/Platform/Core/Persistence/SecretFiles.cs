@@ -3,8 +3,8 @@ using System.Text;
 namespace Jarvis.Platform.Core;
 
 /// <summary>
-/// Stores secrets that users entered in the dashboard: one encrypted file each in a subfolder of the data folder,
-/// readable only by the owner. Use <see cref="SecretChange"/> to change one together with the database.
+/// Stores secrets that belong to no document, such as SSH keys: one encrypted file each in a subfolder of the data folder,
+/// readable only by the owner.
 /// </summary>
 internal abstract class SecretFiles(SecretProtector protector, string subfolder, string extension)
 {
@@ -44,28 +44,10 @@ internal abstract class SecretFiles(SecretProtector protector, string subfolder,
         if (Directory.Exists(Folder.File(subfolder)))
         {
             File.Delete(GetPath(key));
-            DeleteTempFiles($"{key}.{extension}.*.new");
-        }
-    }
-
-    /// <summary>
-    /// Deletes temporary files left by an interrupted change. Call this only while holding the folder lock, before any
-    /// change.
-    /// </summary>
-    /// <exception cref="IOException">A file cannot be deleted.</exception>
-    /// <exception cref="UnauthorizedAccessException">A file cannot be deleted.</exception>
-    public void DeleteTempFiles() => DeleteTempFiles($"*.{extension}.*.new");
-
-    private void DeleteTempFiles(string pattern)
-    {
-        if (!Directory.Exists(Folder.File(subfolder)))
-        {
-            return;
-        }
-
-        foreach (var file in Directory.EnumerateFiles(Folder.File(subfolder), pattern))
-        {
-            File.Delete(file);
+            foreach (var tempFile in Directory.GetFiles(Folder.File(subfolder), $"{key}.{extension}.*.new"))
+            {
+                File.Delete(tempFile);
+            }
         }
     }
 }

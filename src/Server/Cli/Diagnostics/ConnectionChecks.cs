@@ -20,7 +20,7 @@ internal static class ConnectionChecks
         var clusters = configuration.GetSection("Clusters").Get<List<ClusterOptions>>() ?? [];
         try
         {
-            var (added, paused) = ClusterStore.ReadFrom(data);
+            var (added, paused) = ClusterStore.ReadFrom(data, SecretsSetup.CreateProtector(configuration));
             // Same rules as the server: the configuration takes precedence, simulated clusters exist only inside the
             // server, and paused clusters are not queried.
             foreach (var stored in added.Where(s => s.Scenario is null && clusters.All(c => c.Key != s.Key)).ToList())
@@ -37,7 +37,7 @@ internal static class ConnectionChecks
                 }
                 else
                 {
-                    clusters.Add(stored.ToOptions(new(SecretsSetup.CreateProtector(configuration))));
+                    clusters.Add(stored.ToOptions());
                 }
             }
 

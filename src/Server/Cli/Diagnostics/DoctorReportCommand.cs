@@ -140,7 +140,7 @@ internal static class DoctorReportCommand
         {
             clusters.AddRange(configuration.GetSection("Clusters").Get<List<ClusterOptions>>() ?? []);
             var data = CommandSettings.GetDataFolder(configuration);
-            var (added, paused) = ClusterStore.ReadFrom(data);
+            var (added, paused) = ClusterStore.ReadFrom(data, SecretsSetup.CreateProtector(configuration));
             foreach (var stored in added.Where(s => s.Scenario is null && clusters.TrueForAll(c => c.Key != s.Key)))
             {
                 if (stored.LoadError is { } damage)
@@ -149,7 +149,7 @@ internal static class DoctorReportCommand
                 }
                 else
                 {
-                    clusters.Add(stored.ToOptions(new(SecretsSetup.CreateProtector(configuration))));
+                    clusters.Add(stored.ToOptions());
                 }
             }
 

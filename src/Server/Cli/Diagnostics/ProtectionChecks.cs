@@ -71,12 +71,12 @@ internal static class ProtectionChecks
         var skipped = new List<string>();
         try
         {
-            var (added, paused) = ClusterStore.ReadFrom(data);
+            var (added, paused) = ClusterStore.ReadFrom(data, SecretsSetup.CreateProtector(configuration));
             foreach (var stored in added.Where(s => clusters.All(c => c.Key != s.Key)).ToList())
             {
                 if (stored is { Scenario: null, LoadError: null })
                 {
-                    clusters.Add(stored.ToOptions(new(SecretsSetup.CreateProtector(configuration))));
+                    clusters.Add(stored.ToOptions());
                 }
                 else
                 {

@@ -185,7 +185,7 @@ public sealed class PowerKillTests : IDisposable
         using var connection = new SqliteConnection($"Data Source={path};Mode=ReadOnly;Pooling=False");
         connection.Open();
         using var command = connection.CreateCommand();
-        command.CommandText = "SELECT document FROM power_sequences";
+        command.CommandText = "SELECT json FROM documents WHERE kind = 'power-sequence'";
         return command.ExecuteScalar() is string document
             ? JsonSerializer.Deserialize(document, PowerJson.Default.PowerSequence)
             : null;

@@ -1,4 +1,5 @@
 using System.Net;
+using Dapper;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Integrations.Clusters;
@@ -33,6 +34,13 @@ public sealed class BackupConsistencyTests : IDisposable
         Task<CliRun> backup;
         using (await server.Services.GetRequiredService<DataFolder>().LockForChangeAsync(Cancellation))
         {
+            backup = Task.Run(
+                () => CliRun.ExecuteAsync("backup", _folder.File("copy.tar.gz"), "--data", Data),
+                Cancellation
+            );
+            Assert.Empty(
+                Directory.EnumerateFileSystemEntries(await backupStarted.Task.WaitAsync(TestTimeout.Hang, Cancellation))
+            );
             await server
                 .Services.GetRequiredService<ClusterStore>()
                 .SaveAsync(
@@ -41,17 +49,10 @@ public sealed class BackupConsistencyTests : IDisposable
                         Key = "lab",
                         Name = "lab",
                         Address = new("https://127.0.0.1:1/"),
+                        Token = new("root@pam!lab=secret", 0),
                     },
                     Cancellation
                 );
-            backup = Task.Run(
-                () => CliRun.ExecuteAsync("backup", _folder.File("copy.tar.gz"), "--data", Data),
-                Cancellation
-            );
-            Assert.Empty(
-                Directory.EnumerateFileSystemEntries(await backupStarted.Task.WaitAsync(TestTimeout.Hang, Cancellation))
-            );
-            server.Services.GetRequiredService<TokenFiles>().Write("lab", "root@pam!lab=secret");
             Assert.False(backup.IsCompleted);
         }
 
@@ -161,25 +162,8 @@ public sealed class BackupConsistencyTests : IDisposable
             $"Data Source={Path.Combine(folder, "jarvis.db")};Mode=ReadOnly;Pooling=False"
         );
         connection.Open();
-        using var command = connection.CreateCommand();
-        command.CommandText = "SELECT key FROM clusters ORDER BY key";
-        using var reader = command.ExecuteReader();
-        var keys = new List<string>();
-        while (reader.Read())
-        {
-            keys.Add(reader.GetString(0));
-        }
-
-        var tokens = Path.Combine(folder, "clusters");
-        Assert.Equal(
-            keys,
-            Directory.Exists(tokens)
-                ? Directory
-                    .EnumerateFiles(tokens)
-                    .Select(f => Path.GetFileNameWithoutExtension(f)!)
-                    .Order(StringComparer.Ordinal)
-                : []
-        );
+        var keys = connection.Query<string>("SELECT id FROM documents WHERE kind = 'cluster' ORDER BY id").ToList();
+        Assert.Equal(keys, connection.Query<string>("SELECT id FROM secrets WHERE kind = 'cluster' ORDER BY id"));
         return keys;
     }
 }

@@ -44,7 +44,7 @@ public readonly partial record struct GuestRef
     private static partial Regex Pattern();
 }
 
-internal sealed class GuestRefConverter : JsonConverter<GuestRef>
+public sealed class GuestRefConverter : JsonConverter<GuestRef>
 {
     public override GuestRef Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
         reader.TokenType switch

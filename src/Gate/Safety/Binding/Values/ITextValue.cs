@@ -15,7 +15,7 @@ public interface ITextValue<TSelf>
     string Value { get; }
 }
 
-internal sealed class TextValueConverter<T> : JsonConverter<T>
+public sealed class TextValueConverter<T> : JsonConverter<T>
     where T : struct, ITextValue<T>
 {
     public override T Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>

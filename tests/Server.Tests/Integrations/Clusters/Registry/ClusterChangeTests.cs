@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Integrations.Clusters;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection;
@@ -88,7 +89,8 @@ public sealed class ClusterChangeTests
                 {
                     using var command = connection.CreateCommand();
                     command.CommandText =
-                        "CREATE TRIGGER full BEFORE INSERT ON paused_clusters BEGIN SELECT RAISE(ABORT, 'disk full'); END";
+                        "CREATE TRIGGER full BEFORE INSERT ON documents WHEN NEW.kind = 'paused-cluster' "
+                        + "BEGIN SELECT RAISE(ABORT, 'disk full'); END";
                     command.ExecuteNonQuery();
                 },
                 Cancellation
@@ -111,10 +113,6 @@ public sealed class ClusterChangeTests
         Assert.Equal((row.Name, row.Address, row.Fingerprint), (after[0].Name, after[0].Address, after[0].Fingerprint));
         Assert.Empty(paused);
         Assert.Equal(token, await ReadTokenAsync(rig));
-        Assert.Equal(
-            ["lab.token"],
-            Directory.EnumerateFiles(Path.GetDirectoryName(TokenFile(rig))!).Select(Path.GetFileName)
-        );
         Assert.Equal(("lab", false), (cluster.Entry.Key, cluster.Entry.Paused));
         Assert.Equal(row.Name, cluster.Entry.Name);
         await AssertStillPolledAsync(rig, cluster);
@@ -127,20 +125,44 @@ public sealed class ClusterChangeTests
         var host = await rig.SimulateAsync(1);
         var cluster = await rig.AddAsync("lab", host);
         var token = await ClusterConnectionTesterTests.CreateUnprivilegedTokenAsync(host);
-        // Simulates a backup that holds the lock past the timeout. Unlike file modes, this also fails for root.
-        using (await rig.Server.Services.GetRequiredService<DataFolder>().LockForChangeAsync(Cancellation))
-        {
-            using var rejected = await rig.RequestAsync(
-                HttpMethod.Patch,
-                "/api/clusters/lab",
-                new { name = "Other", token }
+        await rig
+            .Server.Services.GetRequiredService<AppDb>()
+            .WriteAsync(
+                connection =>
+                    connection.Run("CREATE TRIGGER full BEFORE INSERT ON secrets BEGIN SELECT RAISE(ABORT, 'disk full'); END"),
+                Cancellation
             );
-            await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATA_FOLDER_UNAVAILABLE", rejected);
-        }
 
+        using var rejected = await rig.RequestAsync(HttpMethod.Patch, "/api/clusters/lab", new { name = "Other", token });
+
+        await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", rejected);
         Assert.Equal(host.Token, await ReadTokenAsync(rig));
         Assert.NotEqual("Other", cluster.Entry.Name);
         await AssertStillPolledAsync(rig, cluster);
+    }
+
+    [Fact]
+    public async Task A_lost_token_outlasts_a_rename_and_must_be_entered_to_change_the_address()
+    {
+        await using var rig = await ClusterRig.StartAsync();
+        var host = await rig.SimulateAsync(1);
+        await rig.AddAsync("lab", host);
+        await rig
+            .Server.Services.GetRequiredService<AppDb>()
+            .WriteAsync(connection => connection.Run("UPDATE secrets SET value = ''"), Cancellation);
+        await rig.RestartAsync(() => Task.CompletedTask);
+        var connections = rig.Server.Services.GetRequiredService<ConnectionStore<ClusterDocument>>();
+        var address = host.Endpoints[1].Authority;
+
+        using var renamed = await rig.RequestAsync(HttpMethod.Patch, "/api/clusters/lab", new { name = "Other" });
+        Assert.Equal(["the API token of the cluster Other"], connections.ListLostSecrets());
+        using var refused = await rig.RequestAsync(HttpMethod.Patch, "/api/clusters/lab", new { address });
+        await ProblemResponse.AssertAsync(HttpStatusCode.UnprocessableEntity, "TOKEN_NEEDED", refused);
+        using var moved = await rig.RequestAsync(HttpMethod.Patch, "/api/clusters/lab", new { address, token = host.Token });
+
+        Assert.Equal(HttpStatusCode.OK, moved.StatusCode);
+        Assert.Empty(connections.ListLostSecrets());
+        Assert.Equal(host.Token, await ReadTokenAsync(rig));
     }
 
     [Fact]
@@ -178,11 +200,11 @@ public sealed class ClusterChangeTests
             ).FirstKnownTime;
     }
 
-    private static string TokenFile(ClusterRig rig) =>
-        Path.Combine(rig.Server.Services.GetRequiredService<DataFolder>().Path, "clusters", "lab.token");
-
-    private static Task<string> ReadTokenAsync(ClusterRig rig) =>
-        Task.FromResult(rig.Server.Services.GetRequiredService<SecretProtector>().ReadText(TokenFile(rig)));
+    internal static async Task<string?> ReadTokenAsync(ClusterRig rig)
+    {
+        var (added, _) = await rig.Server.Services.GetRequiredService<ClusterStore>().ReadAsync(Cancellation);
+        return Assert.Single(added).Token?.Value;
+    }
 
     private static async Task AssertStillPolledAsync(ClusterRig rig, LiveCluster cluster)
     {

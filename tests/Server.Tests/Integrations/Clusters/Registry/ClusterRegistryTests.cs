@@ -143,13 +143,8 @@ public sealed class ClusterRegistryTests
             Assert.Equal(HttpStatusCode.OK, paused.StatusCode);
         }
 
-        var tokenFile = Path.Combine(data.Path, "clusters", "lab.token");
-        if (!OperatingSystem.IsWindows())
-        {
-            Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(tokenFile));
-        }
-
-        Assert.Equal(host.Token, new SecretProtector(data.Path).ReadText(tokenFile));
+        var (stored, _) = ClusterStore.ReadFrom(new(data.Path), new(data.Path));
+        Assert.Equal(host.Token, stored.Single(cluster => cluster.Key == "lab").Token!.Value);
         var secret = System.Text.Encoding.UTF8.GetBytes(host.Token!.Split('=')[1]);
         foreach (var file in Directory.EnumerateFiles(data.Path, "*.db*"))
         {
@@ -281,17 +276,11 @@ public sealed class ClusterRegistryTests
     }
 
     [Fact]
-    public async Task A_failed_database_write_restores_the_previous_token()
+    public async Task A_failed_database_write_keeps_the_previous_token()
     {
         await using var rig = await ClusterRig.StartAsync();
         var host = await rig.SimulateAsync(1);
         await rig.AddAsync("lab", host);
-        var savedPath = Path.Combine(
-            rig.Server.Services.GetRequiredService<DataFolder>().Path,
-            "clusters",
-            "lab.token"
-        );
-        var before = await File.ReadAllTextAsync(savedPath, Cancellation);
         await rig
             .Server.Services.GetRequiredService<AppDb>()
             .WriteAsync(
@@ -299,7 +288,8 @@ public sealed class ClusterRegistryTests
                 {
                     using var command = connection.CreateCommand();
                     command.CommandText =
-                        "CREATE TRIGGER full BEFORE UPDATE ON clusters BEGIN SELECT RAISE(ABORT, 'disk full'); END";
+                        "CREATE TRIGGER full BEFORE UPDATE ON documents WHEN NEW.kind = 'cluster' "
+                        + "BEGIN SELECT RAISE(ABORT, 'disk full'); END";
                     command.ExecuteNonQuery();
                 },
                 Cancellation
@@ -312,7 +302,7 @@ public sealed class ClusterRegistryTests
         );
 
         await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", rejected);
-        Assert.Equal(before, await File.ReadAllTextAsync(savedPath, Cancellation));
+        Assert.Equal(host.Token, await ClusterChangeTests.ReadTokenAsync(rig));
     }
 
     [Fact]
@@ -424,7 +414,7 @@ public sealed class ClusterRegistryTests
             problem.GetProperty("detail").GetString(),
             StringComparison.Ordinal
         );
-        Assert.False(File.Exists(Path.Combine(data.Path, "clusters", "more.token")));
+        Assert.Null(server.Services.GetRequiredService<LiveClusters>().Find("more"));
     }
 
     [Fact]

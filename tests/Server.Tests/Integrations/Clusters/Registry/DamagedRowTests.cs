@@ -1,4 +1,5 @@
 using System.Net;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -64,20 +65,9 @@ public sealed class DamagedRowTests
         Assert.Equal(["good"], restartedRig.Clusters.All.Select(c => c.Key));
     }
 
-    /// <summary>Inserts a cluster row that the server would never write.</summary>
+    /// <summary>Stores settings that the server would never write.</summary>
     internal static Task InsertInvalidRowAsync(TestServer server, string key, string? address) =>
         server
-            .Services.GetRequiredService<AppDb>()
-            .WriteAsync(
-                connection =>
-                {
-                    using var command = connection.CreateCommand();
-                    command.CommandText =
-                        "INSERT INTO clusters VALUES ($key, $key, NULL, $address, NULL, '', '', 0, NULL, NULL)";
-                    command.Parameters.AddWithValue("$key", key);
-                    command.Parameters.AddWithValue("$address", (object?)address ?? DBNull.Value);
-                    command.ExecuteNonQuery();
-                },
-                Cancellation
-            );
+            .Services.GetRequiredService<Documents<ClusterDocument>>()
+            .SaveAsync(new(key, key, null, address, null, [], [], null, null), Cancellation);
 }

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
@@ -224,12 +225,12 @@ public sealed class TokenSecretsTests
         await SendAndRecordAsync(HttpMethod.Patch, "/api/clusters/lab", 200, new { token = unprivilegedToken });
         await rig.WaitForViewAsync(rig.Clusters.Find("lab")!, v => v.Header.Access is { CanSeeGuests: false });
 
-        // The token file is corrupted and the cluster goes offline, so the poller reports errors.
-        await File.WriteAllTextAsync(
-            Path.Combine(rig.Server.Services.GetRequiredService<DataFolder>().Path, "clusters", "lab.token"),
-            $"root@pam sim={WrongSecret}",
-            Cancellation
-        );
+        // The stored token is malformed and the cluster goes offline, so the poller reports errors.
+        var cluster = rig.Clusters.Find("lab")!;
+        var (added, _) = await rig.Server.Services.GetRequiredService<ClusterStore>().ReadAsync(Cancellation);
+        await rig
+            .Server.Services.GetRequiredService<ClusterActivator>()
+            .ReconfigureAsync(cluster, cluster.Entry, added[0] with { Token = new($"root@pam sim={WrongSecret}", 0) });
         await host.DisposeAsync();
         rig.Simulators.Remove(host);
         await rig.WaitForViewAsync(rig.Clusters.Find("lab")!, v => v.Header.UnreachableSince is not null);
@@ -315,7 +316,8 @@ public sealed class TokenSecretsTests
 
         Task FailWritesAsync(string statement) =>
             ExecuteSqlAsync(
-                $"CREATE TRIGGER full BEFORE {statement} ON clusters BEGIN SELECT RAISE(ABORT, 'disk full'); END"
+                $"CREATE TRIGGER full BEFORE {statement} ON documents WHEN NEW.kind = 'cluster' "
+                    + "BEGIN SELECT RAISE(ABORT, 'disk full'); END"
             );
 
         Task AllowWritesAsync() => ExecuteSqlAsync("DROP TRIGGER full");

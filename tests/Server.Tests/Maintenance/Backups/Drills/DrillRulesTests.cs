@@ -155,7 +155,7 @@ public sealed class DrillRulesTests
                 .GetConstructor(BindingFlags.Instance | BindingFlags.NonPublic, [typeof(string)])!
                 .Invoke([file]);
 
-    private static RestoreDrillEntity CreateDrill() =>
+    private static StoredDrill CreateDrill() =>
         new()
         {
             Id = "abc123",

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
+using Dapper;
 using Jarvis.Integrations.Hosts;
 using Jarvis.Integrations.Notifications;
 using Jarvis.Maintenance.Backups;
@@ -36,7 +37,7 @@ public sealed class HostConfigTests
         Assert.Equal("version 1", Encoding.UTF8.GetString(HostConfigArchive.Read(oldest!.Archive)[0].Content.Span));
         var payloads = await server
             .Services.GetRequiredService<AppDb>()
-            .ReadAsync(context => context.Set<HostConfigEntity>().Select(e => e.Payload).ToList(), Cancellation);
+            .ReadAsync(connection => connection.Query<string>("SELECT payload FROM host_config_versions").ToList(), Cancellation);
         Assert.All(payloads, payload => Assert.StartsWith("jarvis-secret:", payload, StringComparison.Ordinal));
     }
 

@@ -126,9 +126,8 @@ public sealed class RecoveryKeyTests : IDisposable
             ]
         );
         Assert.Contains("jarvis accept-loss secrets.key", restore.Error, StringComparison.Ordinal);
-        Assert.Throws<SecretUnavailableException>(() =>
-            new SecretProtector(NewMachine).ReadText(Path.Combine(NewMachine, "clusters/lab.token"))
-        );
+        var (added, _) = ClusterStore.ReadFrom(new(NewMachine), new(NewMachine));
+        Assert.Null(added.Single(cluster => cluster.Key == "lab").Token!.Value);
         Assert.Equal(0, (await CliRun.ExecuteAsync("accept-loss", "secrets.key", "--data", NewMachine)).Code);
         await using var restored = await TestServer.StartAsync(data: NewMachine, time: rig.Server.Time);
         var vera = await restored.SignInAsync("vera", "her own password");

@@ -79,9 +79,9 @@ public sealed class RestorePointRuleTests
         Assert.True(SnapshotName.TryParse(name, out _), name);
     }
 
-    private static List<ManagedSnapshotEntity> Play(string changes)
+    private static List<ManagedSnapshot> Play(string changes)
     {
-        List<ManagedSnapshotEntity> points = [];
+        List<ManagedSnapshot> points = [];
         foreach (var (day, change) in changes.Index())
         {
             var now = Start.AddDays(day);

@@ -221,10 +221,10 @@ public sealed class DoctorTests : IDisposable
                     Key = "gone",
                     Name = "gone",
                     Address = new("https://127.0.0.1:1/"),
+                    Token = new(host.Token, 0),
                 },
                 Cancellation
             );
-        rig.Server.Services.GetRequiredService<TokenFiles>().Write("gone", host.Token!);
         await DamagedRowTests.InsertInvalidRowAsync(rig.Server, "odd", "nowhere");
 
         var run = await CliRun.ExecuteAsync("doctor", "--data", data.Path, "--port", $"{rig.Server.Address.Port}");

@@ -1,11 +1,7 @@
-using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Metadata.Builders;
-
 namespace Jarvis.Operations.Guests;
 
 /// <summary>A snapshot that Jarvis created and may delete again, or the backup that took the place of one.</summary>
-internal sealed class ManagedSnapshotEntity : IClusterOwned
+internal sealed class ManagedSnapshot
 {
     public long Id { get; set; }
     public required string Cluster { get; set; }
@@ -31,13 +27,4 @@ internal sealed class ManagedSnapshotEntity : IClusterOwned
     public bool HasExpired(DateTimeOffset now) => ExpiresAt <= now;
 
     public string Describe() => $"{(IsBackup ? "backup" : "snapshot")} {Name}";
-
-    internal sealed class Configuration : IEntityTypeConfiguration<ManagedSnapshotEntity>
-    {
-        public void Configure(EntityTypeBuilder<ManagedSnapshotEntity> builder)
-        {
-            builder.ToTable("managed_snapshots");
-            builder.Property(e => e.Outcome).HasDefaultValue(default(ChangeOutcome));
-        }
-    }
 }

@@ -1,25 +1,23 @@
 using Jarvis.Integrations.Clusters;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Jarvis.Maintenance.Backups;
 
 /// <summary>A restore drill. It is stored before the restore is requested, so that a restart can always clean up.</summary>
-internal sealed class RestoreDrillEntity
+internal sealed class StoredDrill
 {
     /// <summary>Random. The temporary guest has it in its name and its notes, as proof of ownership.</summary>
-    public required string Id { get; set; }
-    public required string AuditId { get; set; }
-    public required string Cluster { get; set; }
-    public required int Vmid { get; set; }
-    public required string Name { get; set; }
-    public required GuestType Type { get; set; }
-    public required string Volume { get; set; }
-    public DateTimeOffset? BackupAt { get; set; }
-    public required string Node { get; set; }
-    public required string Storage { get; set; }
-    public required int TemporaryVmid { get; set; }
-    public required DateTimeOffset StartedAt { get; set; }
+    public required string Id { get; init; }
+    public required string AuditId { get; init; }
+    public required string Cluster { get; init; }
+    public required int Vmid { get; init; }
+    public required string Name { get; init; }
+    public required GuestType Type { get; init; }
+    public required string Volume { get; init; }
+    public DateTimeOffset? BackupAt { get; init; }
+    public required string Node { get; init; }
+    public required string Storage { get; init; }
+    public required int TemporaryVmid { get; init; }
+    public required DateTimeOffset StartedAt { get; init; }
 
     /// <summary>Set while the restore request is unanswered. Until then, Proxmox may still create the guest.</summary>
     public DateTimeOffset? RequestExpiresAt { get; set; }
@@ -57,16 +55,4 @@ internal sealed class RestoreDrillEntity
             Cleanup,
             CleanupMessage
         );
-
-    internal sealed class Configuration : IEntityTypeConfiguration<RestoreDrillEntity>
-    {
-        public void Configure(EntityTypeBuilder<RestoreDrillEntity> builder)
-        {
-            builder.ToTable("restore_drills");
-            builder.HasIndex(e => new { e.Cluster, e.Vmid });
-            builder.Property(e => e.Type).HasConversion<string>();
-            builder.Property(e => e.Result).HasConversion<string>();
-            builder.Property(e => e.Cleanup).HasConversion<string>();
-        }
-    }
 }
