@@ -129,28 +129,20 @@ internal static class DependencyRules
         ["System.Threading.PeriodicTimer"] = ["Platform/Core/Workers/", "ClusterPoller"],
     };
 
-    /// <summary>The name endings of the stores and their table mappings, which may use EF Core.</summary>
-    public static readonly string[] StoreSuffixes = ["Store", "Entity", "EntityConfiguration"];
+    /// <summary>The name endings of the stores, which may use Dapper.</summary>
+    public static readonly string[] StoreSuffixes = ["Store", "Table", "Rows"];
 
-    /// <summary>The other folders and types that may use EF Core.</summary>
-    public static readonly string[] EntityFrameworkUsers =
+    /// <summary>The other folders and types that may use Dapper.</summary>
+    public static readonly string[] DapperUsers =
     [
         "Platform/Core/Persistence/",
-        "SpendLedger",
-        "PasswordReset",
-        "ScheduleRestriction",
-        "ClusterStateHistory",
-        "SettingFamilies",
-        "KeyRestriction",
-        "Projection",
-        "ProjectionTable",
-        "NotificationAggregator",
-        "NotificationOutbox",
-        "AccessUpgrade",
+        "EventReader",
+        "EventVerifier",
+        "HistoryReader",
     ];
 
     /// <summary>
-    /// The folders and types that may use SQLite directly: the storage classes of <c>events.db</c>,
+    /// The folders and types that may use SQLite's own commands and errors: the storage classes of <c>events.db</c>,
     /// <c>history.db</c>, backup and <c>doctor</c>.
     /// </summary>
     public static readonly string[] SqliteUsers =

@@ -18,7 +18,7 @@ public sealed partial class DependencyTests
                 .. OpenTypes,
                 .. ClosedToTools,
                 .. LibraryUsers.Values.SelectMany(users => users),
-                .. EntityFrameworkUsers,
+                .. DapperUsers,
                 .. SqliteUsers,
                 .. Features.Entries,
             ])
@@ -109,10 +109,10 @@ public sealed partial class DependencyTests
     }
 
     [Fact]
-    public void Only_persistence_and_the_stores_use_EF_Core() =>
+    public void Only_persistence_and_the_stores_run_SQL() =>
         Expect.None(
-            from dependency in FindUses("Microsoft.EntityFrameworkCore")
-            where !IsListed(dependency.Source, EntityFrameworkUsers)
+            from dependency in FindUses("Dapper")
+            where IsRestricted(dependency.Source) && !IsListed(dependency.Source, DapperUsers)
             let name = dependency.Source.Split('`')[0]
             where !StoreSuffixes.Any(suffix => name.EndsWith(suffix, StringComparison.Ordinal))
             select Describe(dependency)
@@ -122,7 +122,9 @@ public sealed partial class DependencyTests
     public void Only_the_storage_classes_use_SQLite() =>
         Expect.None(
             from dependency in FindUses("Microsoft.Data.Sqlite").Concat(FindUses("SQLitePCL"))
-            where !IsListed(dependency.Source, SqliteUsers)
+            // Features pass the connection of a transaction on to their stores.
+            where dependency.Target != "Microsoft.Data.Sqlite.SqliteConnection"
+            where SourceTypes.Find(dependency.Source) is not null && !IsListed(dependency.Source, SqliteUsers)
             select Describe(dependency)
         );
 

@@ -49,7 +49,7 @@ internal static class ProcessCaches
         RankersByCatalog.GetOrAdd(catalog.Version, _ => new(CapabilitySource.Read(catalog, ManualReader.ReadAll())));
 
     /// <summary>A database that has tables, such as a fixture's, is migrated as in the product.</summary>
-    private static void CopyTablesIfEmpty(SqliteConnection connection)
+    public static void CopyTablesIfEmpty(SqliteConnection connection)
     {
         using var anyTable = connection.Command("SELECT 1 FROM sqlite_schema");
         if (anyTable.ExecuteScalar() is not null)

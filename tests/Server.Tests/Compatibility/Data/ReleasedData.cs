@@ -10,6 +10,17 @@ internal sealed class ReleasedData(string release)
 {
     public static ReleasedData Baseline { get; } = new("bfa64d9");
 
+    /// <summary>The names of all fixtures with a data folder.</summary>
+    public static IEnumerable<string> Releases
+    {
+        get
+        {
+            var root = new ReleasedData("").PathOf("");
+            var archives = Directory.EnumerateFiles(root, "data-folder.tar.gz", SearchOption.AllDirectories);
+            return archives.Select(archive => Path.GetRelativePath(root, Path.GetDirectoryName(archive)!));
+        }
+    }
+
     /// <summary>The data format; see docs/development/releasing.md.</summary>
     public int Format => GetFormat(ReadExpected());
 

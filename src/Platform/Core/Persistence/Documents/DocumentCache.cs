@@ -9,10 +9,11 @@ internal sealed class DocumentCache<T>(IEnumerable<KeyValuePair<string, Versione
     where T : class
 {
     private readonly OrderedDictionary<string, Versioned<T>?> _documents = new(documents, StringComparer.Ordinal);
+    private IReadOnlyList<T>? _values;
 
     public IEnumerable<Versioned<T>> Documents => _documents.Values.OfType<Versioned<T>>();
 
-    public IReadOnlyList<T> Values => field ??= [.. Documents.Select(document => document.Value)];
+    public IReadOnlyList<T> Values => _values ??= [.. Documents.Select(document => document.Value)];
 
     public Versioned<T>? Find(string id) => _documents.GetValueOrDefault(id);
 
@@ -23,6 +24,7 @@ internal sealed class DocumentCache<T>(IEnumerable<KeyValuePair<string, Versione
     /// <summary>Saves or, with null, deletes a document. Call it only before the cache is shared.</summary>
     public void Set(string id, Versioned<T>? document)
     {
+        _values = null;
         if (document is null)
         {
             _documents.Remove(id);

@@ -1,11 +1,10 @@
 using System.Net;
-using Jarvis.Maintenance.Power;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Metadata;
+using Jarvis.Server.Tests.Platform.Core;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Integrations.Clusters;
@@ -29,28 +28,28 @@ public sealed class ClusterRemovalTests
         await using var rig = await ClusterRig.StartAsync();
         await rig.AddAsync("lab", await rig.SimulateAsync(1));
         var db = rig.Server.Services.GetRequiredService<AppDb>();
-        // Loaded first, because the sample rows have no valid content.
-        await rig.Server.Services.GetRequiredService<ServiceCheckRegistry>().GetAllAsync(Cancellation);
-        await rig.Server.Services.GetRequiredService<PowerSequenceStore>().ListAsync("lab", Cancellation);
-        await rig.Server.Services.GetRequiredService<PowerSettingsStore>().ListAsync(Cancellation);
-        var tables = await db.ReadAsync(
-            context =>
-                context.Model.GetRelationalModel().Tables.Where(t => t.FindColumn("cluster") is not null).ToList(),
-            Cancellation
-        );
-        await db.WriteAsync(context => tables.ForEach(table => InsertSamples(context, table)), Cancellation);
+        // DocumentKindTests covers the documents.
+        const string sql = """
+            SELECT t.name FROM sqlite_master AS t, pragma_table_info(t.name) AS c
+            WHERE t.type = 'table' AND c.name = 'cluster' AND t.name <> 'documents'
+            """;
+        var tables = await db.ReadAsync(connection => SqliteStructure.Query(connection, sql), Cancellation);
+        var file = rig.Server.Services.GetRequiredService<DataFolder>().File(AppDb.Name);
+        using (var writer = DatabaseInspector.Open(file, SqliteOpenMode.ReadWrite))
+        {
+            // The samples refer to nothing.
+            writer.Run("PRAGMA foreign_keys = OFF");
+            tables.ForEach(table => InsertSamples(writer, table));
+        }
 
         using var removed = await rig.RequestAsync(HttpMethod.Delete, "/api/clusters/lab");
 
         Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
-        Assert.Equal(KeptTables.Keys.Order(), await FindTablesWithRowsAsync("lab"));
-        Assert.Equal(tables.Select(table => table.Name).Order(), await FindTablesWithRowsAsync("other"));
+        Assert.Equal(KeptTables.Keys.Order(StringComparer.Ordinal), await FindTablesWithRowsAsync("lab"));
+        Assert.Equal(tables, await FindTablesWithRowsAsync("other"));
 
         Task<List<string>> FindTablesWithRowsAsync(string cluster) =>
-            db.ReadAsync(
-                context => tables.Select(t => t.Name).Where(name => Count(context, name, cluster) > 0).Order().ToList(),
-                Cancellation
-            );
+            db.ReadAsync(connection => tables.FindAll(table => HasRows(connection, table, cluster)), Cancellation);
     }
 
     [Fact]
@@ -185,21 +184,20 @@ public sealed class ClusterRemovalTests
         Assert.True(response.IsSuccessStatusCode, $"{path}: {await response.Content.ReadAsStringAsync(Cancellation)}");
     }
 
-    private static void InsertSamples(AppDbContext context, ITable table)
+    private static void InsertSamples(SqliteConnection connection, string table)
     {
-        var columns = table.Columns.Where(column => !column.IsNullable || column.Name == "cluster").ToList();
+        var columns = SqliteStructure.Query(
+            connection,
+            $"SELECT name FROM pragma_table_info('{table}') WHERE ((\"notnull\" OR pk) AND dflt_value IS NULL) OR name = 'cluster'"
+        );
         foreach (var (cluster, number) in new[] { ("lab", 900_001), ("other", 900_002) })
         {
-            var values = columns.Select(column => column.Name == "cluster" ? $"'{cluster}'" : $"{number}");
-            var sql =
-                $"INSERT INTO {table.Name} ({string.Join(", ", columns.Select(column => $"[{column.Name}]"))}) VALUES ({string.Join(", ", values)})";
-            context.Database.ExecuteSqlRaw(sql);
+            var names = string.Join(", ", columns.Select(column => $"[{column}]"));
+            var values = string.Join(", ", columns.Select(column => column == "cluster" ? "$0" : "$1"));
+            connection.Run($"INSERT INTO {table} ({names}) VALUES ({values})", cluster, number);
         }
     }
 
-    private static int Count(AppDbContext context, string table, string cluster)
-    {
-        var sql = $"SELECT COUNT(*) AS Value FROM {table} WHERE cluster = '{cluster}'";
-        return context.Database.SqlQueryRaw<int>(sql).Single();
-    }
+    private static bool HasRows(SqliteConnection connection, string table, string cluster) =>
+        SqliteStructure.Query(connection, $"SELECT cluster FROM {table} WHERE cluster = '{cluster}'").Count > 0;
 }

@@ -1,8 +1,6 @@
 using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Compatibility.Data;
 using Microsoft.Data.Sqlite;
-using Microsoft.EntityFrameworkCore.Infrastructure;
-using Microsoft.EntityFrameworkCore.Metadata;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using static Jarvis.Server.Tests.Platform.Core.SqliteStructure;
@@ -21,22 +19,35 @@ public sealed class AppDbMigrationTests : IDisposable
     }
 
     [Fact]
-    public void The_migrated_tables_match_the_model()
+    public void Every_migration_is_recorded_and_leaves_no_reference_to_a_dropped_table()
     {
-        Migrate(_connection);
-        using var fromModel = OpenInMemory();
-        using var context = new AppDbContext(fromModel);
-        context.Database.EnsureCreated();
+        Migrate(_connection, "CREATE TABLE toys (id INTEGER)");
 
-        Assert.Equal(Query(fromModel, Structure), Query(_connection, Structure));
         Assert.Equal(
-            context
-                .GetService<IDesignTimeModel>()
-                .Model.GetEntityTypes()
-                .SelectMany(type => type.GetDeclaredTriggers(), (_, trigger) => trigger.ModelName)
-                .Order(StringComparer.Ordinal),
-            Query(_connection, "SELECT name FROM sqlite_master WHERE type = 'trigger'")
+            AppDbMigrator.Migrations.Select(migration => migration.Id).Append("Later"),
+            AppDbMigrator.ReadApplied(_connection).Order(StringComparer.Ordinal)
         );
+        Assert.Empty(
+            Query(
+                _connection,
+                """
+                SELECT t.name FROM sqlite_master AS t, pragma_foreign_key_list(t.name) AS k
+                WHERE k."table" NOT IN (SELECT name FROM sqlite_master)
+                """
+            )
+        );
+    }
+
+    [Fact]
+    public void A_command_reads_a_released_database_in_the_current_format_without_changing_it()
+    {
+        var folder = new DataFolder(_folder.File("data"));
+        ReleasedData.Baseline.ExtractDataFolder(folder.Path);
+
+        var kinds = OfflineAppDb.Read(folder, connection => Query(connection, "SELECT kind FROM documents"));
+
+        Assert.Contains("monitor-settings", kinds);
+        Assert.True(OfflineAppDb.NeedsMigration(folder));
     }
 
     [Theory]

@@ -1,7 +1,5 @@
-using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -37,8 +35,8 @@ public sealed class AppDbTests : IDisposable
     {
         using var host = await StartHostAsync();
         var db = Db(host);
-        Func<AppDbContext, List<string>> read = static context =>
-            [.. context.Set<PseudonymEntity>().Select(p => p.Name)];
+        Func<SqliteConnection, List<string>> read = static connection =>
+            SqliteStructure.Query(connection, "SELECT name FROM pseudonyms");
 
         var first = await db.ReadCachedAsync(read, Cancellation);
         Assert.Same(first, await db.ReadCachedAsync(read, Cancellation));
@@ -67,11 +65,11 @@ public sealed class AppDbTests : IDisposable
             var closer = new Thread(db.Dispose);
 
             await db.WriteAsync(
-                context =>
+                connection =>
                 {
                     closer.Start();
                     SpinWait.SpinUntil(() => !closer.IsAlive || closer.ThreadState.HasFlag(ThreadState.WaitSleepJoin));
-                    InsertAlias("Rex")(context);
+                    InsertAlias("Rex")(connection);
                 },
                 Cancellation
             );
@@ -119,10 +117,10 @@ public sealed class AppDbTests : IDisposable
         await Assert.ThrowsAsync<SqliteException>(() =>
             Db(host)
                 .WriteAsync(
-                    context =>
+                    connection =>
                     {
-                        InsertAlias("Rex")(context);
-                        InsertAlias("Rex")(context);
+                        InsertAlias("Rex")(connection);
+                        InsertAlias("Rex")(connection);
                     },
                     Cancellation
                 )
@@ -131,6 +129,32 @@ public sealed class AppDbTests : IDisposable
 
         await Db(host).WriteAsync(InsertAlias("Rex"), Cancellation);
         Assert.Equal(1L, await QueryScalarAsync(host, "SELECT count(*) FROM pseudonyms"));
+        await host.StopAsync(Cancellation);
+    }
+
+    [Fact]
+    public async Task A_commit_that_fails_is_rolled_back()
+    {
+        using var host = await StartHostAsync();
+        var db = Db(host);
+        var isCommitted = false;
+
+        await Assert.ThrowsAsync<SqliteException>(() =>
+            db.WriteAsync(
+                connection =>
+                {
+                    db.Transaction.OnCommit(() => isCommitted = true);
+                    InsertAlias("Rex")(connection);
+                    connection.Run("PRAGMA defer_foreign_keys = ON");
+                    connection.Run("INSERT INTO document_history VALUES ('none', 'none', 1, '{}')");
+                },
+                Cancellation
+            )
+        );
+
+        await db.WriteAsync(InsertAlias("Tom"), Cancellation);
+        Assert.False(isCommitted);
+        Assert.Equal("Tom", await QueryScalarAsync(host, "SELECT group_concat(name) FROM pseudonyms"));
         await host.StopAsync(Cancellation);
     }
 
@@ -200,17 +224,16 @@ public sealed class AppDbTests : IDisposable
     private static async Task<object?> QueryScalarAsync(IHost host, string sql) =>
         await Db(host)
             .ReadAsync(
-                context =>
+                connection =>
                 {
-                    using var command = context.Database.GetDbConnection().CreateCommand();
-                    command.CommandText = sql;
+                    using var command = connection.Command(sql);
                     return command.ExecuteScalar();
                 },
                 Cancellation
             );
 
-    private static Action<AppDbContext> InsertAlias(string name) =>
-        context => context.Insert(new PseudonymEntity { Name = name, Alias = name });
+    private static Action<SqliteConnection> InsertAlias(string name) =>
+        connection => connection.Run("INSERT INTO pseudonyms (name, alias) VALUES ($0, $0)", name);
 
     private HostApplicationBuilder CreateBuilder()
     {

@@ -96,7 +96,9 @@ public sealed class CurrentFormatsMigrationTests : IDisposable
         var earlier = AppDbMigrator.Migrations.TakeWhile(migration => migration.Id != "20270105120000_CurrentFormats");
         AppDbMigrator.Migrate(_connection, [.. earlier], time);
         _connection.Run(insert);
-        AppDbMigrator.Migrate(_connection, AppDbMigrator.Migrations, time);
+        // The queries name the tables as they were before the documents.
+        var later = AppDbMigrator.Migrations.TakeWhile(migration => migration.Id != "20270110120000_Documents");
+        AppDbMigrator.Migrate(_connection, [.. later], time);
         return Assert.Single(Query(_connection, query));
     }
 }

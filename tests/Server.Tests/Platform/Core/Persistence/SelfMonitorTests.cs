@@ -6,7 +6,6 @@ using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Tests.Monitoring.Problems;
 using Jarvis.Server.Tests.Platform.Events;
 using Microsoft.Data.Sqlite;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Platform.Core;
@@ -61,14 +60,14 @@ public sealed class SelfMonitorTests
         await rig.AddWebhookChannelAsync(hook.Address);
         var earlier = hook.Requests.Count;
         var db = rig.Server.Services.GetRequiredService<AppDb>();
-        var writer = await db.WriteAsync(context => context.Database.GetDbConnection(), Cancellation);
+        var writer = await db.WriteAsync(connection => connection, Cancellation);
         await using var command = writer.CreateCommand();
         command.CommandText = "PRAGMA query_only = ON";
         await command.ExecuteNonQueryAsync(Cancellation);
         hook.Respond = _ => (503, "{}");
 
         await Assert.ThrowsAsync<SqliteException>(() =>
-            db.WriteAsync(context => context.Database.ExecuteSqlRaw("CREATE TABLE probe (id)"), Cancellation)
+            db.WriteAsync(connection => connection.Run("CREATE TABLE probe (id)"), Cancellation)
         );
         await rig.AdvanceAsync(Minute);
         hook.Respond = _ => (200, "{}");

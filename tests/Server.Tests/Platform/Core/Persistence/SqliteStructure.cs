@@ -11,7 +11,7 @@ internal static class SqliteStructure
             AND name NOT GLOB 'memory_words*' AND name <> 'schema_versions') AS t
         """;
 
-    /// <summary>Lists the columns, collations, indexes and foreign keys of the mapped tables.</summary>
+    /// <summary>Lists the columns, collations, indexes and foreign keys of the tables.</summary>
     public const string Structure = $"""
         SELECT concat_ws(' ', t.name, c.name, c.type, c."notnull" OR c.pk > 0, c.dflt_value, 'key', c.pk)
         FROM {Tables}, pragma_table_info(t.name) AS c

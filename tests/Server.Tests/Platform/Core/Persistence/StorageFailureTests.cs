@@ -4,7 +4,6 @@ using Jarvis.Platform.Core;
 using Jarvis.Server.Cli;
 using Jarvis.Server.Tests.Server.Cli;
 using Microsoft.Data.Sqlite;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
@@ -80,13 +79,7 @@ public sealed class StorageFailureTests : IDisposable
         {
             await db.StartingAsync(Cancellation);
             await db.WriteAsync(connection => connection.Run("CREATE TABLE notes AS SELECT 7 AS id"), Cancellation);
-            Assert.Equal(
-                7,
-                await db.ReadAsync(
-                    context => ReadNote((SqliteConnection)context.Database.GetDbConnection()),
-                    Cancellation
-                )
-            );
+            Assert.Equal(7, await db.ReadAsync(ReadNote, Cancellation));
         }
 
         File.Copy(_folder.File("jarvis.db"), _folder.File("copy.db"));
