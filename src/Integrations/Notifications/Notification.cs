@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
@@ -210,6 +211,11 @@ internal sealed record Notification
         var needsOperator = IsForOperators || Kind is NotificationKind.Approval;
         return Owner is null && !IsForAdmins && (role >= Role.Operator || !needsOperator);
     }
+
+    public string ToJson() => JsonSerializer.Serialize(this, NotificationsJson.Default.Notification);
+
+    public static Notification FromJson(string json) =>
+        JsonSerializer.Deserialize(json, NotificationsJson.Default.Notification)!;
 
     public static string FormatListItem(string text, string? cluster) =>
         cluster is null ? $"- {text}" : $"- {cluster}: {text}";

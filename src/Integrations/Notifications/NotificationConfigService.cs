@@ -1,46 +1,35 @@
-using System.Text.Json;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Jarvis.Safety;
 
 namespace Jarvis.Integrations.Notifications;
 
-/// <summary>
-/// Adds, updates, tests and removes channels, and saves routes and settings. Changes are serialized by a lock.
-/// </summary>
+/// <summary>Saves and tests channels, saves routes and settings, and returns the configuration that results.</summary>
 internal sealed class NotificationConfigService(
     ChannelStore store,
+    ChannelEditor editor,
+    Documents<NotificationSettings> documents,
     NotificationOutbox outbox,
     ChannelSender sender,
-    ChannelSecrets secrets,
     PushKeys pushKeys,
     Heartbeat heartbeat,
-    ReferenceService references,
     EventLog events,
     TimeProvider time
 )
 {
-    private const int MaxChannels = 32;
-    private const int MaxValueLength = 1_000;
-    private readonly EditLock _lock = new();
-
-    public async Task<NotificationsView> GetViewAsync(CancellationToken cancellationToken) =>
-        new(
-            [
-                .. (await store.ReadAsync(cancellationToken)).Select(c => new ChannelView(
-                    c.Id,
-                    c.Kind,
-                    c.Name,
-                    c.Values,
-                    c.Secrets,
-                    c.LastAttempt
-                )),
-            ],
+    public async Task<NotificationsView> GetViewAsync(CancellationToken cancellationToken)
+    {
+        var channels = await store.ReadAsync(cancellationToken);
+        var settings = await store.ReadVersionedSettingsAsync(cancellationToken);
+        return new(
+            [.. channels.Select(ToView)],
             [.. sender.Kinds.Select(k => new ChannelKindView(k.Kind, k.Title, k.Fields))],
-            await store.ReadSettingsAsync(cancellationToken),
+            settings.Value,
             new(heartbeat.IsSet, heartbeat.LastAttempt),
-            pushKeys.Read().PublicKey
+            pushKeys.Read().PublicKey,
+            settings.Version
         );
+    }
 
     public async Task<Result<NotificationsView, ApiError>> AddAsync(
         ChannelRequest request,
@@ -49,8 +38,6 @@ internal sealed class NotificationConfigService(
         CancellationToken cancellationToken
     )
     {
-        using var editing = await _lock.AcquireAsync(cancellationToken);
-        var channels = await store.ReadAsync(cancellationToken);
         if (sender.Kinds.FirstOrDefault(k => k.Kind == request.Kind) is not { } kind)
         {
             return ApiError.BadRequest(
@@ -59,39 +46,35 @@ internal sealed class NotificationConfigService(
             );
         }
 
-        if (channels.Count >= MaxChannels)
+        // Links and times in messages default to the address and the time zone in which the first channel was set up.
+        if ((await store.ReadAsync(cancellationToken)).Count == 0)
         {
-            return ApiError.Conflict(
-                "TOO_MANY_CHANNELS",
-                $"The limit of {MaxChannels} channels has been reached. Remove one first."
+            await documents.UpdateAsync(
+                "",
+                settings =>
+                    settings with
+                    {
+                        Address = settings.Address ?? serverAddress,
+                        TimeZone = settings.TimeZone ?? TimeZones.FindId(request.TimeZone),
+                    },
+                cancellationToken
             );
         }
 
-        var settings = await store.ReadSettingsAsync(cancellationToken);
-        // Links and times in messages default to the address and the time zone in which the first channel was set up.
-        var completed = settings with
-        {
-            Address = settings.Address ?? serverAddress,
-            TimeZone = settings.TimeZone ?? TimeZones.FindId(request.TimeZone),
-        };
-        if (completed != settings && channels.Count == 0)
-        {
-            await store.SaveAsync(completed, CancellationToken.None);
-        }
-
-        return await SaveChannelAsync(kind, null, request, channels, actor);
+        var edit = new ChannelEdit(await editor.ReserveIdAsync(cancellationToken), kind, request);
+        var saved = await editor.SaveAsync(id: null, edit, version: null, actor, cancellationToken);
+        return await GetViewUnlessAsync(saved.Error);
     }
 
     public async Task<Result<NotificationsView, ApiError>> ChangeAsync(
         long id,
         ChannelRequest request,
+        long? version,
         string actor,
         CancellationToken cancellationToken
     )
     {
-        using var editing = await _lock.AcquireAsync(cancellationToken);
-        var channels = await store.ReadAsync(cancellationToken);
-        if (channels.FirstOrDefault(c => c.Id == id) is not { } existing)
+        if ((await store.ReadAsync(cancellationToken)).FirstOrDefault(c => c.Id == id) is not { } existing)
         {
             return ChannelNotFound(id);
         }
@@ -104,39 +87,17 @@ internal sealed class NotificationConfigService(
             );
         }
 
-        return await SaveChannelAsync(sender.GetImplementation(existing), existing, request, channels, actor);
+        var edit = new ChannelEdit(id, sender.GetImplementation(existing), request);
+        var saved = await editor.SaveAsync(ChannelStore.FormatId(id), edit, version, actor, cancellationToken);
+        return await GetViewUnlessAsync(saved.Error);
     }
 
     public async Task<Result<NotificationsView, ApiError>> RemoveAsync(
         long id,
+        long? version,
         string actor,
         CancellationToken cancellationToken
-    )
-    {
-        using var editing = await _lock.AcquireAsync(cancellationToken);
-        var channels = await store.ReadAsync(cancellationToken);
-        if (channels.FirstOrDefault(c => c.Id == id) is not { } channel)
-        {
-            return ChannelNotFound(id);
-        }
-
-        using (var change = await SecretChange.BeginAsync(secrets))
-        {
-            change.Delete($"{id}");
-            await store.RemoveAsync(id, CancellationToken.None);
-            change.Commit();
-        }
-
-        await outbox.RemoveChannelAsync(id, CancellationToken.None);
-        await references.ReleaseAsync(ReferenceKind.Channel, channel.Name);
-        events.PostUserEvent(
-            "notification.channel-removed",
-            Severity.Info,
-            actor,
-            $"Removed the notification channel {channel.Name}."
-        );
-        return await GetViewAsync(CancellationToken.None);
-    }
+    ) => await GetViewUnlessAsync(await editor.RemoveAsync(ChannelStore.FormatId(id), version, actor, cancellationToken));
 
     /// <summary>
     /// Sends a test message immediately, bypassing the outbox and quiet hours, and returns the service's response.
@@ -186,36 +147,37 @@ internal sealed class NotificationConfigService(
 
     public async Task<Result<NotificationsView, ApiError>> SaveSettingsAsync(
         NotificationSettings settings,
+        long? version,
         string actor,
         CancellationToken cancellationToken
     )
     {
-        using var editing = await _lock.AcquireAsync(cancellationToken);
-        var channels = await store.ReadAsync(cancellationToken);
-        if (Validate(settings, channels) is { } error)
+        var channelIds = (await store.ReadAsync(cancellationToken)).Select(channel => channel.Id).ToList();
+        foreach (var route in settings.Routes)
         {
-            return ApiError.BadRequest("NOTIFICATION_SETTINGS", error);
+            if (route.Channels.Except(channelIds).ToList() is [var missing, ..])
+            {
+                return NotificationSettingsDocument.Invalid(
+                    $"The routing rule {PlainText.Shown(route.Name, 60)} refers to channel {missing}, which does not exist."
+                );
+            }
         }
 
-        await store.SaveAsync(settings, cancellationToken);
+        var saved = await documents.PutAsync(settings, version, cancellationToken);
+        if (saved.Failed)
+        {
+            return saved.Error;
+        }
+
         events.PostUserEvent("notification.settings", Severity.Info, actor, "Updated the notification settings.");
         return await GetViewAsync(CancellationToken.None);
     }
 
-    public async Task ChangeRoutesAsync(Func<IReadOnlyList<NotificationRoute>, IReadOnlyList<NotificationRoute>> change)
-    {
-        using var editing = await _lock.AcquireAsync(CancellationToken.None);
-        var settings = await store.ReadSettingsAsync(CancellationToken.None);
-        await store.SaveAsync(settings with { Routes = change(settings.Routes) }, CancellationToken.None);
-    }
-
     public async Task<Result<NotificationsView, ApiError>> SetHeartbeatAsync(
         HeartbeatRequest request,
-        string actor,
-        CancellationToken cancellationToken
+        string actor
     )
     {
-        using var editing = await _lock.AcquireAsync(cancellationToken);
         if (request.Address is { } address && ExternalAddress.GetError(address, sendsSecret: false) is { } error)
         {
             return ApiError.BadRequest("HEARTBEAT_ADDRESS", error);
@@ -233,190 +195,19 @@ internal sealed class NotificationConfigService(
         return await GetViewAsync(CancellationToken.None);
     }
 
-    private async Task<Result<NotificationsView, ApiError>> SaveChannelAsync(
-        NotificationChannel kind,
-        StoredChannel? existing,
-        ChannelRequest request,
-        IReadOnlyList<StoredChannel> channels,
-        string actor
-    )
-    {
-        var name = request.Name.Trim();
-        if (name.Length == 0 || name.Any(char.IsControl))
-        {
-            return ApiError.BadRequest("CHANNEL_NAME", "Enter a channel name without line breaks.");
-        }
+    private async Task<Result<NotificationsView, ApiError>> GetViewUnlessAsync(ApiError? error) =>
+        error is null ? await GetViewAsync(CancellationToken.None) : error;
 
-        if (channels.Any(c => c.Id != existing?.Id && c.Name.Equals(name, StringComparison.OrdinalIgnoreCase)))
-        {
-            return ApiError.Conflict("CHANNEL_EXISTS", $"A channel named {name} already exists. Choose another name.");
-        }
-
-        var fields = kind.Fields.ToDictionary(f => f.Id);
-        if (request.Values.Keys.FirstOrDefault(k => !fields.ContainsKey(k)) is { } unknownField)
-        {
-            return ApiError.BadRequest(
-                "CHANNEL_VALUES",
-                $"{kind.Title} has no field {PlainText.Shown(unknownField, 40)}. Valid fields: {string.Join(", ", fields.Keys)}."
-            );
-        }
-
-        var values = request.Values.Where(v => v.Value.Trim().Length > 0).ToDictionary(v => v.Key, v => v.Value.Trim());
-        var keepsSecrets =
-            existing is not null && existing.Secrets.Any(s => !values.ContainsKey(s) && !request.Forget.Contains(s));
-        // Otherwise, a user who can change the address could send the stored secrets to their own server.
-        if (
-            keepsSecrets
-            && kind.Fields.FirstOrDefault(f =>
-                f.Place && values.GetValueOrDefault(f.Id) != existing!.Values.GetValueOrDefault(f.Id)
-            )
-                is { } changedField
-        )
-        {
-            return ApiError.BadRequest(
-                "CHANNEL_SECRET",
-                $"The {changedField.Label.ToLowerInvariant()} has changed, so the stored secrets cannot be reused. "
-                    + $"Enter them again."
-            );
-        }
-
-        if (keepsSecrets)
-        {
-            var storedValues = sender.GetValues(existing!);
-            foreach (var id in existing!.Secrets.Where(s => !values.ContainsKey(s) && !request.Forget.Contains(s)))
-            {
-                values[id] = storedValues[id];
-            }
-        }
-
-        foreach (var field in kind.Fields)
-        {
-            if (!values.TryGetValue(field.Id, out var value))
-            {
-                if (field.Choices is [var first, ..])
-                {
-                    values[field.Id] = first;
-                }
-                else if (!field.Optional)
-                {
-                    return ApiError.BadRequest(
-                        "CHANNEL_VALUES",
-                        $"{field.Label} is required{(field.Example is { } example ? $", for example {example}" : "")}."
-                    );
-                }
-            }
-            else if (value.Length > MaxValueLength || value.Any(char.IsControl))
-            {
-                return ApiError.BadRequest(
-                    "CHANNEL_VALUES",
-                    $"{field.Label} must be one line of at most {MaxValueLength} characters."
-                );
-            }
-            else if (field.Choices?.Contains(value) is false)
-            {
-                return ApiError.BadRequest(
-                    "CHANNEL_VALUES",
-                    $"{field.Label} must be one of: {string.Join(", ", field.Choices)}."
-                );
-            }
-        }
-
-        if (kind.Validate(new(values)) is { } error)
-        {
-            return ApiError.BadRequest("CHANNEL_VALUES", error);
-        }
-
-        var secretValues = values.Where(v => fields[v.Key].Secret).ToDictionary();
-        var channel = new StoredChannel(
-            existing?.Id ?? 0,
-            kind.Kind,
-            name,
-            values.Where(v => !fields[v.Key].Secret).ToDictionary(),
-            [.. secretValues.Keys],
-            null
+    private ChannelView ToView(StoredChannel channel) =>
+        new(
+            channel.Id,
+            channel.Kind,
+            channel.Name,
+            channel.Values,
+            [.. sender.GetImplementation(channel).Fields.Select(field => field.Id).Where(channel.Connection.HasSecret)],
+            channel.LastAttempt,
+            channel.Connection.Version
         );
-        var json = JsonSerializer.Serialize(secretValues, NotificationsJson.Default.DictionaryStringString);
-        using (var change = await SecretChange.BeginAsync(secrets))
-        {
-            var id = existing is null ? await store.SaveAsync(channel, CancellationToken.None) : existing.Id;
-            try
-            {
-                change.Set($"{id}", secretValues.Count > 0 ? json : null);
-                if (existing is not null)
-                {
-                    await store.SaveAsync(channel, CancellationToken.None);
-                }
 
-                change.Commit();
-            }
-            catch when (existing is null)
-            {
-                await store.RemoveAsync(id, CancellationToken.None);
-                throw;
-            }
-        }
-
-        if (existing is not null)
-        {
-            await outbox.RetryNowAsync(existing.Id, CancellationToken.None);
-        }
-
-        events.PostUserEvent(
-            existing is null ? "notification.channel-added" : "notification.channel-changed",
-            Severity.Info,
-            actor,
-            existing is null ? $"Added the notification channel {name}." : $"Updated the notification channel {name}."
-        );
-        return await GetViewAsync(CancellationToken.None);
-    }
-
-    private static string? Validate(NotificationSettings settings, IReadOnlyList<StoredChannel> channels)
-    {
-        if (
-            settings.Address is { } address
-            && (
-                !address.IsAbsoluteUri
-                || address.Scheme is not ("http" or "https")
-                || address.PathAndQuery != "/"
-                || address.UserInfo.Length > 0
-            )
-        )
-        {
-            return "The server address must contain only a scheme, host and port, such as https://jarvis.example:5443.";
-        }
-
-        if (settings.TimeZone is { } zone && TimeZones.FindId(zone) is null)
-        {
-            return $"Unknown time zone {PlainText.Shown(zone, 64)}. Use a name such as Europe/Berlin.";
-        }
-
-        if (
-            settings.Routes.GroupBy(r => r.Name, StringComparer.OrdinalIgnoreCase).FirstOrDefault(g => g.Count() > 1) is
-            { } duplicate
-        )
-        {
-            return $"Two routing rules are named {PlainText.Shown(duplicate.Key, 60)}. Rename one of them.";
-        }
-
-        foreach (var route in settings.Routes)
-        {
-            if (
-                route.QuietFrom is null != route.QuietTo is null
-                || route.QuietFrom is not null && route.QuietFrom == route.QuietTo
-            )
-            {
-                return $"Set a start and a different end time for the quiet hours of {PlainText.Shown(route.Name, 60)}, or leave both empty.";
-            }
-
-            if (route.Channels.Except(channels.Select(c => c.Id)).ToList() is [var missing, ..])
-            {
-                return $"The routing rule {PlainText.Shown(route.Name, 60)} refers to channel {missing}, which does not exist.";
-            }
-        }
-
-        return null;
-    }
-
-    private static ApiError ChannelNotFound(long id) =>
-        ApiError.NotFound("CHANNEL_UNKNOWN", $"No channel has the ID {id}.");
+    private static ApiError ChannelNotFound(long id) => ChannelEditor.NotFound(ChannelStore.FormatId(id));
 }

@@ -5,11 +5,8 @@ using Jarvis.Platform.Demo;
 namespace Jarvis.Integrations.Notifications;
 
 /// <summary>The channels and clusters of the routing rules.</summary>
-internal sealed class NotificationReferences(
-    ChannelStore store,
-    NotificationConfigService config,
-    LiveClusters clusters
-) : IReferenceSource<NotificationSettings>, IReferenceLookup
+internal sealed class NotificationReferences(ChannelStore store, LiveClusters clusters)
+    : IReferenceSource<NotificationSettings>, IReferenceLookup
 {
     public IReadOnlyList<ReferenceKind> Kinds => [ReferenceKind.Channel];
 
@@ -45,43 +42,19 @@ internal sealed class NotificationReferences(
     public IEnumerable<ReferenceTarget> Read(NotificationSettings request) =>
         (request.Routes ?? []).OfType<NotificationRoute>().SelectMany(ListClusters);
 
-    /// <summary><see cref="ChannelStore.ReadSettings"/> leaves out a removed channel by itself.</summary>
-    public Task ReleaseAsync(ReferenceTarget removed) =>
-        removed.Kind is ReferenceKind.Cluster
-            ? config.ChangeRoutesAsync(routes => WithoutCluster(routes, removed.Id))
-            : Task.CompletedTask;
-
-    /// <summary>A rule without clusters applies to all, which is right only if no other rule is left.</summary>
-    private static List<NotificationRoute> WithoutCluster(IReadOnlyList<NotificationRoute> routes, string key)
-    {
-        var remaining = routes.Where(route => !IsOnlyFor(route, key)).ToList();
-        return
-        [
-            .. (remaining.Count > 0 ? remaining : routes).Select(route =>
-                route with
-                {
-                    Clusters = [.. route.Clusters.Where(cluster => cluster != key)],
-                }
-            ),
-        ];
-    }
-
     private static string DescribeWithoutCluster(
         NotificationRoute route,
         string key,
         IReadOnlyList<NotificationRoute> routes
     )
     {
-        if (!IsOnlyFor(route, key))
+        if (!route.IsOnlyFor(key))
         {
             return "It will apply to its other clusters.";
         }
 
-        return routes.All(other => IsOnlyFor(other, key)) ? "It will apply to all clusters." : "It will be deleted.";
+        return routes.All(other => other.IsOnlyFor(key)) ? "It will apply to all clusters." : "It will be deleted.";
     }
-
-    private static bool IsOnlyFor(NotificationRoute route, string key) =>
-        route.Clusters.Count > 0 && route.Clusters.All(cluster => cluster == key);
 
     private static Reference Create(NotificationRoute route, ReferenceTarget target, string effect) =>
         new(target, $"Routing rule {route.Name}", effect) { PublicSetting = "A routing rule for notifications" };

@@ -38,4 +38,6 @@ public sealed record NotificationRoute
 
     /// <summary>Whether critical notifications are sent during quiet hours.</summary>
     public bool CriticalPasses { get; set; } = true;
+
+    internal bool IsOnlyFor(string cluster) => Clusters.Count > 0 && Clusters.All(key => key == cluster);
 }

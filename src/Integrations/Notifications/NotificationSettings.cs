@@ -8,6 +8,8 @@ namespace Jarvis.Integrations.Notifications;
 /// </summary>
 public sealed record NotificationSettings
 {
+    internal const int MaxRoutes = 32;
+
     /// <summary>The server's address, for links in messages. Null omits the links.</summary>
     public Uri? Address { get; init; }
 
@@ -33,6 +35,6 @@ public sealed record NotificationSettings
     [Range(1, 1440)]
     public int HeartbeatMinutes { get; set; } = 5;
 
-    [Length(0, 32)]
+    [Length(0, MaxRoutes)]
     public IReadOnlyList<NotificationRoute> Routes { get; set; } = [new() { Name = "Everything" }];
 }

@@ -41,7 +41,8 @@ public sealed record ChannelView(
     string Name,
     IReadOnlyDictionary<string, string> Values,
     IReadOnlyList<string> Secrets,
-    LastDeliveryAttempt? Last
+    LastDeliveryAttempt? Last,
+    long Version
 );
 
 public sealed record ChannelKindView(string Kind, string Title, IReadOnlyList<ChannelField> Fields);
@@ -57,7 +58,8 @@ public sealed record NotificationsView(
     IReadOnlyList<ChannelKindView> Kinds,
     NotificationSettings Settings,
     HeartbeatView Heartbeat,
-    string PushKey
+    string PushKey,
+    long SettingsVersion
 );
 
 /// <summary>The result of a successful test: the service's response and the duration.</summary>
@@ -103,8 +105,14 @@ internal static class NotificationsApi
 
     private static async Task<Ok<NotificationsView>> ReadAsync(
         NotificationConfigService configService,
+        VersionHeaders versions,
         CancellationToken cancellationToken
-    ) => TypedResults.Ok(await configService.GetViewAsync(cancellationToken));
+    )
+    {
+        var view = await configService.GetViewAsync(cancellationToken);
+        versions.SendETag(view.SettingsVersion);
+        return TypedResults.Ok(view);
+    }
 
     private static async Task<Ok<IReadOnlyList<DeliveryView>>> ListAsync(
         NotificationOutbox outbox,
@@ -139,15 +147,26 @@ internal static class NotificationsApi
         ChannelRequest request,
         NotificationConfigService configService,
         ClaimsPrincipal user,
+        VersionHeaders versions,
         CancellationToken cancellationToken
-    ) => ToResult(await configService.ChangeAsync(id, request, GetUserName(user), cancellationToken));
+    )
+    {
+        var saved = await configService.ChangeAsync(id, request, versions.IfMatch, GetUserName(user), cancellationToken);
+        if (saved.Value?.Channels.FirstOrDefault(channel => channel.Id == id) is { } changed)
+        {
+            versions.SendETag(changed.Version);
+        }
+
+        return ToResult(saved);
+    }
 
     private static async Task<Results<Ok<NotificationsView>, ProblemHttpResult>> RemoveAsync(
         long id,
         NotificationConfigService configService,
         ClaimsPrincipal user,
+        VersionHeaders versions,
         CancellationToken cancellationToken
-    ) => ToResult(await configService.RemoveAsync(id, GetUserName(user), cancellationToken));
+    ) => ToResult(await configService.RemoveAsync(id, versions.IfMatch, GetUserName(user), cancellationToken));
 
     private static async Task<Results<Ok<ChannelTestResult>, ProblemHttpResult>> TestAsync(
         long id,
@@ -160,15 +179,24 @@ internal static class NotificationsApi
         NotificationSettings settings,
         NotificationConfigService configService,
         ClaimsPrincipal user,
+        VersionHeaders versions,
         CancellationToken cancellationToken
-    ) => ToResult(await configService.SaveSettingsAsync(settings, GetUserName(user), cancellationToken));
+    )
+    {
+        var saved = await configService.SaveSettingsAsync(settings, versions.IfMatch, GetUserName(user), cancellationToken);
+        if (!saved.Failed)
+        {
+            versions.SendETag(saved.Value.SettingsVersion);
+        }
+
+        return ToResult(saved);
+    }
 
     private static async Task<Results<Ok<NotificationsView>, ProblemHttpResult>> SetHeartbeatAsync(
         HeartbeatRequest request,
         NotificationConfigService configService,
-        ClaimsPrincipal user,
-        CancellationToken cancellationToken
-    ) => ToResult(await configService.SetHeartbeatAsync(request, GetUserName(user), cancellationToken));
+        ClaimsPrincipal user
+    ) => ToResult(await configService.SetHeartbeatAsync(request, GetUserName(user)));
 
     private static Results<Ok<T>, ProblemHttpResult> ToResult<T>(Result<T, ApiError> apiResult)
         where T : class => apiResult.Value is { } value ? TypedResults.Ok(value) : apiResult.Error!.ToProblem();
@@ -180,6 +208,7 @@ internal static class NotificationsApi
 [JsonSerializable(typeof(Notification))]
 [JsonSerializable(typeof(ApprovalEventData))]
 [JsonSerializable(typeof(DigestView))]
-[JsonSerializable(typeof(Dictionary<string, string>))]
+[JsonSerializable(typeof(ChannelSettings))]
+[JsonSerializable(typeof(ChannelStatus))]
 [JsonSerializable(typeof(NotificationSettings))]
 internal sealed partial class NotificationsJson : JsonSerializerContext;

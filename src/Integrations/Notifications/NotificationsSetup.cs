@@ -1,3 +1,4 @@
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Integrations.Notifications;
@@ -18,6 +19,12 @@ internal static class NotificationsSetup
             .Services.AddSingleton<ChannelHttpClient>()
             .AddSingleton<ChannelSecrets>()
             .AddSingleton<PushKeys>()
+            .AddConnections(
+                ChannelStore.Kind,
+                (services, channel) => ChannelStore.ListSecretFields(services.GetServices<NotificationChannel>(), channel)
+            )
+            .AddDocuments(ChannelStore.StatusKind)
+            .AddDocuments(NotificationSettingsDocument.Kind)
             .AddSingleton<ChannelStore>()
             .AddSingleton<NotificationOutbox>()
             .AddSingleton<DeliveryHealth>()
@@ -34,6 +41,7 @@ internal static class NotificationsSetup
         builder
             .Services.AddSingleton<Heartbeat>()
             .AddSingleton<PersonalMessagePublisher>()
+            .AddSingleton<ChannelEditor>()
             .AddSingleton<NotificationConfigService>();
         builder
             .Services.AddSingleton<MessagePublisher>()

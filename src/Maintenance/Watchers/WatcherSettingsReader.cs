@@ -4,6 +4,7 @@ using System.Text.Json;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Integrations.Notifications;
 using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Maintenance.Watchers;
 
@@ -115,15 +116,13 @@ internal sealed class WatcherSettingsReader(
     }
 
     /// <summary>A channel whose secrets are lost is still listed, so that the watcher keeps its working copy.</summary>
-    private WatcherChannel CopyChannel(StoredChannel channel)
+    private static WatcherChannel CopyChannel(StoredChannel channel)
     {
         try
         {
-            var values = sender.GetValues(channel);
-            var secrets = channel.Secrets.ToDictionary(id => id, id => values[id]);
-            return new(channel.Id, channel.Kind, channel.Name, channel.Values, secrets);
+            return new(channel.Id, channel.Kind, channel.Name, channel.Values, channel.GetSecrets());
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
+        catch (SecretUnavailableException)
         {
             return new(channel.Id, channel.Kind, channel.Name, channel.Values, Secrets: null);
         }

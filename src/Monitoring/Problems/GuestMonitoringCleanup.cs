@@ -3,9 +3,8 @@ using Jarvis.Platform.Core;
 
 namespace Jarvis.Monitoring.Problems;
 
-/// <summary>Ends the service checks, thresholds, maintenance windows, alerts and recommendations of a deleted guest.</summary>
+/// <summary>Ends the thresholds, maintenance windows, alerts and recommendations of a deleted guest.</summary>
 internal sealed class GuestMonitoringCleanup(
-    ServiceCheckRegistry checks,
     MonitorSettingsStore settings,
     RemediationRuleStore rules,
     AlertReconciler alerts,
@@ -17,14 +16,7 @@ internal sealed class GuestMonitoringCleanup(
 
     public async Task<IReadOnlyList<GuestDataItem>> DescribeAsync(GuestKey guest, CancellationToken cancellationToken)
     {
-        List<GuestDataItem> items =
-        [
-            .. (await checks.GetAllAsync(cancellationToken))
-                .Values.Where(check => BelongsTo(check.Definition, guest))
-                .Select(check => check.Settings.Name)
-                .Order(StringComparer.Ordinal)
-                .Select(name => new GuestDataItem($"Service check “{name}”")),
-        ];
+        List<GuestDataItem> items = [];
         if ((await settings.ReadAsync(cancellationToken)).Targets.ContainsKey(GetThresholdKey(guest)))
         {
             items.Add(new("Alert thresholds"));
@@ -41,10 +33,6 @@ internal sealed class GuestMonitoringCleanup(
     public async Task<IEnumerable<GuestMention>> ListSettingsAsync(string cluster, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        var ofChecks =
-            from check in (await checks.GetAllAsync(cancellationToken)).Values
-            where check.Definition.Cluster == cluster
-            select new GuestMention(check.Definition.Vmid);
         var ofThresholds =
             from key in (await settings.ReadAsync(cancellationToken)).Targets.Keys
             let vmid = ResourceRef.Parse(key.Split(' ')[^1]).Vmid
@@ -55,7 +43,7 @@ internal sealed class GuestMonitoringCleanup(
             let vmid = ResourceRef.Parse(window.Target).Vmid
             where vmid is not null && window.Cluster == cluster && !(window.Until <= now)
             select new GuestMention(vmid.Value, window.From);
-        return [.. ofChecks, .. ofThresholds, .. ofWindows];
+        return [.. ofThresholds, .. ofWindows];
     }
 
     public async Task RevokeAsync(GuestKey guest, CancellationToken cancellationToken)
@@ -68,16 +56,12 @@ internal sealed class GuestMonitoringCleanup(
 
     public async Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken)
     {
-        await checks.DeleteAsync(check => BelongsTo(check, guest), cancellationToken);
         await settings.RemoveTargetAsync(GetThresholdKey(guest), Actor, cancellationToken);
         await RevokeAsync(guest, cancellationToken);
         string target = ResourceRef.Guest(guest.Vmid);
         await alerts.CloseDeletedGuestAsync(guest.Cluster, target, cancellationToken);
         await recommendations.CloseAsync(f => f.Cluster == guest.Cluster && f.Target == target, cancellationToken);
     }
-
-    private static bool BelongsTo(ServiceCheck check, GuestKey guest) =>
-        check.Cluster == guest.Cluster && check.Vmid == guest.Vmid;
 
     private static string GetThresholdKey(GuestKey guest) => $"{guest.Cluster} {ResourceRef.Guest(guest.Vmid)}";
 

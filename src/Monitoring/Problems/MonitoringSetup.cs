@@ -8,8 +8,7 @@ namespace Jarvis.Monitoring.Problems;
 internal static class MonitoringSetup
 {
     /// <summary>
-    /// Registers only what turns the cluster state into alerts. The caller adds an <see cref="IAlertSilencePolicy"/>
-    /// and the stores of maintenance windows and service checks.
+    /// Registers only what turns the cluster state into alerts. The caller adds an <see cref="IAlertSilencePolicy"/>.
     /// </summary>
     public static IHostApplicationBuilder AddDetection(this IHostApplicationBuilder builder, AlertCheckSet checks)
     {
@@ -29,6 +28,11 @@ internal static class MonitoringSetup
             .AddSingleton<RecordMigration>()
             .AddSingleton<AlertStore>()
             .AddDocuments(MonitorSettingsStore.Kind, (s, _) => s.GetRequiredService<MonitorSettingsStore>().Configured)
+            .AddDocuments(RemediationRuleStore.AutonomyKind)
+            .AddDocuments(RemediationRuleStore.WindowKind)
+            .AddSingleton<RemediationRuleStore>()
+            .AddDocuments(ServiceCheckRegistry.Kind)
+            .AddSingleton<ServiceCheckRegistry>()
             .AddSingleton<JournalReader>()
             .AddSingleton<GuestStopAnalyzer>()
             .AddSingleton<GuestAgentTracker>()

@@ -14,9 +14,7 @@ internal static class RemediationSetup
         }
 
         builder
-            .Services.AddClusterData<RemediationRuleStore>()
-            .AddAccountData<RemediationRuleStore>()
-            .AddCustomRunbooks()
+            .Services.AddCustomRunbooks()
             .AddSingleton<RunbookToolInvoker>()
             .AddSingleton<RunbookResolver>()
             .AddSingleton<IAlertSilencePolicy>(s => s.GetRequiredService<RunbookResolver>())

@@ -1,5 +1,6 @@
 using Jarvis.Assistant.Chat;
 using Jarvis.Integrations.LanguageModels;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Evaluation;
@@ -54,7 +55,7 @@ internal sealed class EvaluatedModel : IAsyncDisposable
         settings["Data:BackupBeforeMigration"] = "false";
         await using var errors = new StringWriter();
         var host = await Product.BuildAsync(HostingSetup.CreateIsolatedBuilder(settings), errors, builder =>
-            builder.Services.AddSingleton(new ModelKeyFiles(userSecrets))
+            UseSecrets(builder.Services, userSecrets)
         ) ?? throw new EvaluationException(errors.ToString().TrimEnd());
         try
         {
@@ -69,11 +70,8 @@ internal sealed class EvaluatedModel : IAsyncDisposable
             var provider = Select(all, name, userData);
 
             // A provider list always includes the stored models, so they are deleted from the copy.
-            var store = host.Services.GetRequiredService<ModelStore>();
-            foreach (var stored in await store.ReadAsync(cancellationToken))
-            {
-                await store.RemoveAsync(stored.Name, cancellationToken);
-            }
+            var models = host.Services.GetRequiredService<Documents<ModelSettings>>();
+            await database.WriteAsync(connection => models.DeleteAll(connection, DocumentFilter.All), cancellationToken);
 
             return new(host, provider);
         }
@@ -86,6 +84,29 @@ internal sealed class EvaluatedModel : IAsyncDisposable
 
     /// <summary>The host's own provider list owns the provider and disposes it.</summary>
     public ValueTask DisposeAsync() => _host.DisposeAsync();
+
+    /// <summary>The copy's keys are encrypted with the user's key. Those of an earlier release are still in the user's files.</summary>
+    private static void UseSecrets(IServiceCollection services, SecretProtector userSecrets)
+    {
+        // Encrypting would create a key in a folder that has none.
+        var hasKey = File.Exists(Path.Combine(userSecrets.Folder, Keyring.FileName));
+        services
+            .AddSingleton(provider => new ConnectionStore<ModelSettings>(
+                ModelConnection.Kind,
+                provider.GetRequiredService<Documents<ModelSettings>>(),
+                GetProtector(provider)
+            ))
+            .AddSingleton(provider => new SecretConversion(
+                userSecrets,
+                provider.GetRequiredService<ILogger<SecretConversion>>()
+            )
+            {
+                TargetProtector = GetProtector(provider),
+            });
+
+        SecretProtector GetProtector(IServiceProvider provider) =>
+            hasKey ? userSecrets : provider.GetRequiredService<SecretProtector>();
+    }
 
     private static ModelProvider? Select(IReadOnlyList<ModelProvider> all, string name, DataFolder userData)
     {

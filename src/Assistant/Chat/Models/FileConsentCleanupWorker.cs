@@ -10,7 +10,7 @@ namespace Jarvis.Assistant.Chat;
 /// </summary>
 internal sealed class FileConsentCleanupWorker(
     SafetyKernel kernel,
-    ModelStore models,
+    Documents<ModelSettings> models,
     ProviderList providerList,
     ConversationStore conversations,
     WorkerSupervisor supervisor
@@ -33,7 +33,7 @@ internal sealed class FileConsentCleanupWorker(
     protected override async Task TickAsync(CancellationToken cancellationToken)
     {
         // Throws if the database cannot be read, in which case the list of providers would be incomplete.
-        await models.ReadAsync(cancellationToken);
+        await models.ListAsync(cancellationToken);
         KeepOnly(kernel.FileConsents, await providerList.GetAllAsync(cancellationToken));
         foreach (var id in kernel.FileConsents.ListConversations())
         {

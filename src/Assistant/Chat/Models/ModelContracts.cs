@@ -43,7 +43,8 @@ public sealed record ModelView(
     string Provider,
     string? WorkspaceId,
     bool HasCustomPrice,
-    decimal? CacheReadPerMillion
+    decimal? CacheReadPerMillion,
+    long Version
 )
 {
     /// <summary>Whether the model reads file content without asking. A local model always does.</summary>
@@ -67,7 +68,7 @@ public sealed record ProviderPresetView(
 /// <summary>
 /// Spending caps in US dollars. A fixed cap is set in the configuration and can only be changed there.
 /// </summary>
-public sealed record CapsView(decimal DailyUsd, decimal MonthlyUsd, bool DailyFixed, bool MonthlyFixed);
+public sealed record CapsView(decimal DailyUsd, decimal MonthlyUsd, bool DailyFixed, bool MonthlyFixed, long Version);
 
 /// <summary>The result of a successful test conversation. Warnings name settings that probably need a change.</summary>
 public sealed record ModelTestResult(string Name, string Model, long Milliseconds, IReadOnlyList<string> Warnings);

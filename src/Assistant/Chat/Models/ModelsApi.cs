@@ -75,7 +75,7 @@ internal static class ModelsApi
         ModelConfigService service,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => ToResult(await service.AddAsync(request, GetUserName(user), cancellationToken));
+    ) => ToResult(await service.SaveAsync(name: null, request, version: null, GetUserName(user), cancellationToken));
 
     private static async Task<Results<Ok<ModelsView>, ProblemHttpResult>> SetFileConsentAsync(
         string name,
@@ -94,15 +94,26 @@ internal static class ModelsApi
         ModelRequest request,
         ModelConfigService service,
         ClaimsPrincipal user,
+        VersionHeaders versions,
         CancellationToken cancellationToken
-    ) => ToResult(await service.UpdateAsync(name, request, GetUserName(user), cancellationToken));
+    )
+    {
+        var saved = await service.SaveAsync(name, request, versions.IfMatch, GetUserName(user), cancellationToken);
+        if (saved.Value?.Models.FirstOrDefault(m => m.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } model)
+        {
+            versions.SendETag(model.Version);
+        }
+
+        return ToResult(saved);
+    }
 
     private static async Task<Results<Ok<ModelsView>, ProblemHttpResult>> RemoveAsync(
         string name,
         ModelConfigService service,
         ClaimsPrincipal user,
+        VersionHeaders versions,
         CancellationToken cancellationToken
-    ) => ToResult(await service.RemoveAsync(name, GetUserName(user), cancellationToken));
+    ) => ToResult(await service.RemoveAsync(name, versions.IfMatch, GetUserName(user), cancellationToken));
 
     private static async Task<Results<Ok<AvailableModels>, ProblemHttpResult>> ListAvailableAsync(
         AvailableModelsRequest request,
@@ -120,8 +131,18 @@ internal static class ModelsApi
         CapsRequest request,
         ModelConfigService service,
         ClaimsPrincipal user,
+        VersionHeaders versions,
         CancellationToken cancellationToken
-    ) => ToResult(await service.SetCapsAsync(request, GetUserName(user), cancellationToken));
+    )
+    {
+        var saved = await service.SetCapsAsync(request, versions.IfMatch, GetUserName(user), cancellationToken);
+        if (!saved.Failed)
+        {
+            versions.SendETag(saved.Value.Caps.Version);
+        }
+
+        return ToResult(saved);
+    }
 
     private static Results<Ok<T>, ProblemHttpResult> ToResult<T>(Result<T, ApiError> apiResult)
         where T : class => apiResult.Value is { } value ? TypedResults.Ok(value) : apiResult.Error!.ToProblem();

@@ -90,12 +90,11 @@ public abstract class ModelOptions : IValidatableObject
             Provider = provider,
             Address = address,
             Model = Model,
-            HasKey = HasKey,
             InputPerMillion = InputPerMillion,
             OutputPerMillion = OutputPerMillion,
             DailyTokens = DailyTokens,
             HideNames = HideNames,
             AllowBackground = AllowBackground,
             Thinking = Thinking,
-        }.WithSizes(ContextTokens, MaxOutputTokens);
+        }.WithSizes(ContextTokens, MaxOutputTokens, HasKey);
 }

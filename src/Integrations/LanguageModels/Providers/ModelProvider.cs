@@ -31,6 +31,11 @@ internal sealed class ModelProvider(
 
     public ModelSettings Settings => settings;
 
+    /// <summary>The version of the stored settings. 0 for a model from the configuration.</summary>
+    public long Version { get; set; }
+
+    public bool HasKey => key.IsConfigured;
+
     public ProviderPreset Preset { get; } = settings.Preset;
 
     /// <summary>The unique display name.</summary>

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 using Microsoft.Extensions.Options;
 
@@ -12,14 +13,12 @@ internal delegate ModelProvider ModelProviderFactory(ModelSettings settings, Api
 /// </summary>
 internal sealed class ProviderList(
     IReadOnlyList<ModelProvider> configured,
-    ModelStore store,
-    ModelKeyFiles keys,
+    ConnectionStore<ModelSettings> store,
     IOptionsMonitor<ClaudeOptions> claude,
     ModelProviderFactory createProvider
 ) : IDisposable
 {
-    private const string KeyLocation = "Settings → Models";
-    private volatile IReadOnlyList<(ModelSettings Model, ModelProvider Provider)> _added = [];
+    private volatile AddedProviders _added = new(null, []);
 
     public IReadOnlyList<ModelProvider> Configured => configured;
 
@@ -28,19 +27,12 @@ internal sealed class ProviderList(
         try
         {
             var previous = _added;
-            var stored = await store.ReadAsync(cancellationToken);
+            var source = await store.Documents.ListAsync(cancellationToken);
             // A changed model gets a new provider instance. The old one finishes its current answer, and its idle
             // connections time out.
-            if (!stored.SequenceEqual(previous.Select(a => a.Model)))
+            if (!ReferenceEquals(source, previous.Source))
             {
-                _added =
-                [
-                    .. stored.Select(s =>
-                        previous.FirstOrDefault(a => a.Model == s) is { Provider: not null } unchanged
-                            ? unchanged
-                            : (s, Create(s))
-                    ),
-                ];
+                _added = new(source, [.. store.List().Select(model => previous.FindUnchanged(model) ?? Create(model))]);
             }
         }
         catch (DbException)
@@ -51,7 +43,7 @@ internal sealed class ProviderList(
         return
         [
             .. configured
-                .Concat(_added.Where(a => !IsConfigured(a.Model.Name)).Select(a => a.Provider))
+                .Concat(_added.Providers.Where(provider => !IsConfigured(provider.Name)))
                 .OrderBy(p => p.Settings.Kind is ModelKind.Claude ? 0 : 1),
         ];
     }
@@ -60,25 +52,30 @@ internal sealed class ProviderList(
     public bool IsConfigured(string name) =>
         configured.Any(p => p.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>Creates the provider for a stored model.</summary>
-    /// <param name="model">The model's settings.</param>
-    /// <param name="key">The API key to use, or null for the saved key.</param>
-    public ModelProvider Create(ModelSettings model, string? key = null)
+    /// <summary>Creates the provider for a model that is stored, or is about to be.</summary>
+    public ModelProvider Create(Connection<ModelSettings> connection)
     {
-        var source = key is not null
-            ? new ApiKeySource("", "typed", _ => key, "the API key field")
-            : new ApiKeySource(model.HasKey ? keys.GetPath(model.Name) : "", "", _ => null, KeyLocation)
-            {
-                ReadFile = _ => keys.Read(model.Name),
-            };
-        return createProvider(model with { Address = model.Address ?? claude.CurrentValue.BaseUrl }, source);
+        var model = connection.Settings;
+        var key = connection.Secrets.GetValueOrDefault(ModelConnection.KeyName);
+        var location = key?.Version == 0 ? "the API key field" : store.Page;
+        var source = new ApiKeySource("", key is null ? "" : ModelConnection.KeyName, connection.FindSecret, location);
+        var provider = createProvider(model with { Address = model.Address ?? claude.CurrentValue.BaseUrl }, source);
+        provider.Version = connection.Version;
+        return provider;
     }
 
     public void Dispose()
     {
-        foreach (var provider in configured.Concat(_added.Select(a => a.Provider)))
+        foreach (var provider in configured.Concat(_added.Providers))
         {
             provider.Dispose();
         }
+    }
+
+    /// <summary>The providers for one list of stored models, which is the same instance until a change.</summary>
+    private sealed record AddedProviders(IReadOnlyList<ModelSettings>? Source, IReadOnlyList<ModelProvider> Providers)
+    {
+        public ModelProvider? FindUnchanged(Connection<ModelSettings> model) =>
+            Providers.FirstOrDefault(provider => provider.Name == model.Settings.Name && provider.Version == model.Version);
     }
 }

@@ -1,3 +1,4 @@
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 using Microsoft.Extensions.Options;
 
@@ -41,8 +42,8 @@ internal static class ProvidersSetup
         services
             .AddSingleton(s => GetFixedCaps(s.GetRequiredService<IConfiguration>()))
             .AddSingleton<SpendLedger>()
-            .AddSingleton<ModelStore>()
-            .AddSingleton<ModelKeyFiles>()
+            .AddDocuments(SpendCaps.Kind)
+            .AddConnections(ModelConnection.Kind)
             .AddSingleton<PriceTable>()
             .AddSingleton<ProviderHealth>()
             .AddSingleton<ModelTelemetry>()

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Integrations.LanguageModels;
@@ -33,7 +34,6 @@ internal sealed record ModelSettings
     public decimal? InputPerMillion { get; init; }
     public decimal? OutputPerMillion { get; init; }
     public decimal? CacheReadPerMillion { get; init; }
-    public bool HasKey { get; init; }
 
     /// <summary>Whether names are replaced with aliases in requests. Null decides by the address.</summary>
     public bool? HideNames { get; init; }
@@ -41,15 +41,17 @@ internal sealed record ModelSettings
     public ThinkingMode Thinking { get; init; }
     public int? DailyTokens { get; init; }
 
+    [JsonIgnore]
     public ProviderPreset Preset => ProviderPreset.Resolve(Kind, Provider, Address);
 
     /// <summary>Sets the context size and the output limit, with defaults for those that were not entered.</summary>
     /// <param name="context">The entered context size.</param>
     /// <param name="output">The entered output limit.</param>
+    /// <param name="hasKey">Whether the model has an API key.</param>
     /// <param name="reportedContext">The context size that the server reports.</param>
-    public ModelSettings WithSizes(int? context, int? output, int? reportedContext = null)
+    public ModelSettings WithSizes(int? context, int? output, bool hasKey, int? reportedContext = null)
     {
-        var isPublic = HasKey && Address is not null && !ExternalAddress.IsPrivateHost(Address.Host);
+        var isPublic = hasKey && Address is not null && !ExternalAddress.IsPrivateHost(Address.Host);
         var defaultContext = isPublic ? Math.Max(PublicContextTokens, Preset.ContextTokens) : Preset.ContextTokens;
         var isService = Preset.IsHosted || isPublic;
         var maxContext = isService ? defaultContext : int.MaxValue;

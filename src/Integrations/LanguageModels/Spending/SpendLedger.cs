@@ -1,7 +1,7 @@
 using System.Data.Common;
 using System.Globalization;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Integrations.LanguageModels;
@@ -15,6 +15,9 @@ internal sealed record TokenReservation(long Input, long Output, long DailyCap);
 /// <summary>Spending and caps in microdollars. Open reservations count as spent.</summary>
 internal sealed record SpendState(long Today, long ThisMonth, long DailyCap, long MonthlyCap, FixedCaps Fixed)
 {
+    /// <summary>The version of the stored caps.</summary>
+    public long CapsVersion { get; init; }
+
     public long Remaining => Math.Max(0, Math.Min(DailyCap - Today, MonthlyCap - ThisMonth));
 }
 
@@ -39,28 +42,24 @@ public sealed record SpendLine(
 /// The ledger of model costs. A request's maximum cost is reserved before it is sent and settled afterwards. A
 /// reservation left by a crash counts as spent, so the caps always hold.
 /// </summary>
-internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, FixedCaps fixedCaps, TimeProvider time)
+internal sealed class SpendLedger(
+    AppDb db,
+    Documents<SpendCaps> caps,
+    IOptions<AgentOptions> options,
+    FixedCaps fixedCaps,
+    TimeProvider time
+)
 {
     private const string SettingsLocation = "set in Settings → Models";
     private const int MaxLines = 10_000;
-    private const string DayFormat = "yyyy-MM-dd";
-    private const string MonthFormat = "yyyy-MM";
     private static readonly TimeSpan Retention = TimeSpan.FromDays(400);
 
-    // These queries run before the first token of every answer.
-    private static readonly Func<AppDbContext, SpendCapsEntity?> CapsQuery = EF.CompileQuery(
-        (AppDbContext context) => context.Set<SpendCapsEntity>().SingleOrDefault()
-    );
-    private static readonly Func<AppDbContext, string, string, long> TotalQuery = EF.CompileQuery(
-        (AppDbContext context, string firstDay, string lastDay) =>
-            context
-                .Set<SpendEntity>()
-                .Where(e => e.Day.CompareTo(firstDay) >= 0 && e.Day.CompareTo(lastDay) <= 0)
-                .Sum(e => e.Micros)
-    );
-
     /// <summary>The retention cutoff of the last cleanup. Only accessed inside a write transaction.</summary>
-    private string? _oldestRetainedDay;
+    private DateOnly? _oldestRetainedDay;
+
+    private long DefaultDailyCap => ToMicros(options.Value.DailyUsd);
+
+    private long DefaultMonthlyCap => ToMicros(options.Value.MonthlyUsd);
 
     /// <summary>Reserves the maximum cost of a request and returns the reservation id.</summary>
     /// <exception cref="ProviderException">The request could exceed a cap, or cannot be recorded.</exception>
@@ -79,9 +78,9 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
         try
         {
             return await db.WriteAsync(
-                context =>
+                connection =>
                 {
-                    var state = ReadState(context);
+                    var state = ReadState(connection);
                     if (maxCost > state.Remaining && maxCost > 0)
                     {
                         throw CreateCapError(charge.Provider, state);
@@ -89,17 +88,17 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
 
                     if (tokens is not null)
                     {
-                        CheckTokenCap(context, charge.Provider, tokens);
+                        CheckTokenCap(connection, charge.Provider, tokens);
                     }
 
-                    var oldestDay = FormatDay(time.GetUtcNow() - Retention);
+                    var oldestDay = SpendTable.GetDay(time.GetUtcNow() - Retention);
                     if (oldestDay != _oldestRetainedDay)
                     {
-                        context.Set<SpendEntity>().Where(e => e.Day.CompareTo(oldestDay) < 0).ExecuteDelete();
+                        SpendTable.DeleteBefore(connection, oldestDay);
                         _oldestRetainedDay = oldestDay;
                     }
 
-                    return Insert(context, charge, maxCost, tokens);
+                    return SpendTable.Insert(connection, time.GetUtcNow(), charge, maxCost, tokens);
                 },
                 cancellationToken
             );
@@ -141,46 +140,48 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
 
     /// <summary>Replaces a reservation with the actual cost.</summary>
     public Task SettleAsync(long id, TokenCounts tokenCounts, long micros) =>
-        db.WriteAsync(
-            context =>
-                context
-                    .Set<SpendEntity>()
-                    .Where(e => e.Id == id)
-                    .ExecuteUpdate(s =>
-                        s.SetProperty(e => e.Micros, micros)
-                            .SetProperty(e => e.Input, tokenCounts.Input)
-                            .SetProperty(e => e.CacheRead, tokenCounts.CacheRead)
-                            .SetProperty(e => e.CacheWrite, tokenCounts.CacheWrite)
-                            .SetProperty(e => e.Output, tokenCounts.Output)
-                            .SetProperty(e => e.Settled, true)
-                    ),
-            CancellationToken.None
-        );
+        db.WriteAsync(connection => SpendTable.Settle(connection, id, tokenCounts, micros), CancellationToken.None);
 
     /// <summary>Releases the reservation of a rejected request.</summary>
     public Task ReleaseAsync(long id) =>
-        db.WriteAsync(
-            context => context.Set<SpendEntity>().Where(e => e.Id == id).ExecuteDelete(),
-            CancellationToken.None
-        );
+        db.WriteAsync(connection => SpendTable.Delete(connection, id), CancellationToken.None);
 
     public Task<SpendState> GetStateAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(ReadState, cancellationToken);
 
     /// <summary>
-    /// Sets the caps. Null leaves a cap unchanged, and a cap from the configuration takes precedence.
+    /// Saves a form that has loaded the given version. Null leaves a cap unchanged, and a cap from the configuration takes
+    /// precedence.
     /// </summary>
-    public Task SetCapsAsync(decimal? dailyUsd, decimal? monthlyUsd, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
+    public Task<ApiError?> SetCapsAsync(
+        decimal? dailyUsd,
+        decimal? monthlyUsd,
+        long? version,
+        CancellationToken cancellationToken
+    )
+    {
+        long? daily = dailyUsd is null ? null : ToMicros(dailyUsd.Value);
+        long? monthly = monthlyUsd is null ? null : ToMicros(monthlyUsd.Value);
+        return db.WriteAsync(
+            connection =>
             {
-                var caps = CapsQuery(context) ?? new();
-                caps.Daily = dailyUsd is { } daily ? ToMicros(daily) : caps.Daily;
-                caps.Monthly = monthlyUsd is { } monthly ? ToMicros(monthly) : caps.Monthly;
-                context.Upsert(caps);
+                var merged = caps.Merge(connection, "", version, loaded =>
+                    new SpendCaps(
+                        EditCap(loaded.Daily, daily, DefaultDailyCap),
+                        EditCap(loaded.Monthly, monthly, DefaultMonthlyCap)
+                    )
+                );
+                if (!merged.Failed)
+                {
+                    var result = merged.Value.Value;
+                    caps.Save(connection, new(result.Daily ?? daily, result.Monthly ?? monthly));
+                }
+
+                return merged.Error;
             },
             cancellationToken
         );
+    }
 
     /// <summary>Returns the spending per day, conversation and model, newest day first.</summary>
     public Task<IReadOnlyList<SpendLine>> GetLinesAsync(
@@ -189,37 +190,7 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<SpendLine>>(
-            context =>
-            {
-                var first = from.ToString(DayFormat, CultureInfo.InvariantCulture);
-                var last = to.ToString(DayFormat, CultureInfo.InvariantCulture);
-                return context
-                    .Set<SpendEntity>()
-                    .Where(e => e.Day.CompareTo(first) >= 0 && e.Day.CompareTo(last) <= 0)
-                    .GroupBy(e => new
-                    {
-                        e.Day,
-                        e.Session,
-                        e.Provider,
-                        e.Model,
-                    })
-                    .OrderByDescending(rows => rows.Key.Day)
-                    .ThenByDescending(rows => rows.Max(e => e.Id))
-                    .Select(rows => new SpendLine(
-                        ParseDay(rows.Key.Day),
-                        rows.Key.Session,
-                        rows.Key.Provider,
-                        rows.Key.Model,
-                        rows.LongCount(),
-                        rows.Sum(e => e.Micros),
-                        rows.Sum(e => e.Input),
-                        rows.Sum(e => e.CacheRead),
-                        rows.Sum(e => e.CacheWrite),
-                        rows.Sum(e => e.Output)
-                    ))
-                    .Take(MaxLines)
-                    .ToList();
-            },
+            connection => SpendTable.ListLines(connection, from, to, MaxLines),
             cancellationToken
         );
 
@@ -244,35 +215,32 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
     private static string FormatUsd(long micros) =>
         string.Create(CultureInfo.InvariantCulture, $"{micros / 1_000_000m:0.00} USD");
 
-    private static string FormatDay(DateTimeOffset at) =>
-        at.UtcDateTime.ToString(DayFormat, CultureInfo.InvariantCulture);
-
-    private static DateOnly ParseDay(string day) => DateOnly.ParseExact(day, DayFormat, CultureInfo.InvariantCulture);
+    /// <summary>A form sends back the default that it has shown, which must not conflict with another user's change.</summary>
+    private static long? EditCap(long? loaded, long? requested, long defaultCap) =>
+        requested is null || requested == (loaded ?? defaultCap) ? loaded : requested;
 
     private static long ToMicros(decimal usd) => (long)(usd * 1_000_000);
 
-    private SpendState ReadState(AppDbContext context)
+    private SpendState ReadState(SqliteConnection connection)
     {
-        var now = time.GetUtcNow();
-        var today = FormatDay(now);
-        var month = now.UtcDateTime.ToString(MonthFormat, CultureInfo.InvariantCulture);
-        var caps = CapsQuery(context);
+        var today = SpendTable.GetDay(time.GetUtcNow());
+        var firstOfMonth = new DateOnly(today.Year, today.Month, 1);
+        var stored = caps.FindVersioned(connection);
         return new(
-            TotalQuery(context, today, today),
-            TotalQuery(context, $"{month}-01", $"{month}-31"),
-            !fixedCaps.Daily && caps?.Daily is { } daily ? daily : ToMicros(options.Value.DailyUsd),
-            !fixedCaps.Monthly && caps?.Monthly is { } monthly ? monthly : ToMicros(options.Value.MonthlyUsd),
+            SpendTable.SumMicros(connection, today, today),
+            SpendTable.SumMicros(connection, firstOfMonth, firstOfMonth.AddMonths(1).AddDays(-1)),
+            !fixedCaps.Daily && stored?.Value.Daily is { } daily ? daily : DefaultDailyCap,
+            !fixedCaps.Monthly && stored?.Value.Monthly is { } monthly ? monthly : DefaultMonthlyCap,
             fixedCaps
-        );
+        )
+        {
+            CapsVersion = stored?.Version ?? 0,
+        };
     }
 
-    private void CheckTokenCap(AppDbContext context, string provider, TokenReservation tokens)
+    private void CheckTokenCap(SqliteConnection connection, string provider, TokenReservation tokens)
     {
-        var today = FormatDay(time.GetUtcNow());
-        var used = context
-            .Set<SpendEntity>()
-            .Where(e => e.Day == today && e.Provider == provider)
-            .Sum(e => e.Input + e.Output);
+        var used = SpendTable.SumTokens(connection, SpendTable.GetDay(time.GetUtcNow()), provider);
         var needed = tokens.Input + tokens.Output;
         if (used + needed > tokens.DailyCap)
         {
@@ -286,23 +254,5 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
                 )
             );
         }
-    }
-
-    private long Insert(AppDbContext context, SpendCharge charge, long micros, TokenReservation? tokens)
-    {
-        var now = time.GetUtcNow();
-        var row = new SpendEntity
-        {
-            At = now,
-            Day = FormatDay(now),
-            Session = charge.Session,
-            Provider = charge.Provider,
-            Model = charge.Model,
-            Micros = micros,
-            Input = tokens?.Input ?? 0,
-            Output = tokens?.Output ?? 0,
-        };
-        context.Insert(row);
-        return row.Id;
     }
 }

@@ -2,5 +2,5 @@ using Jarvis.Platform.Core;
 
 namespace Jarvis.Integrations.Notifications;
 
-/// <summary>The secrets of the channels and the heartbeat, in one file each.</summary>
+/// <summary>The heartbeat URL and the push keys, in one file each.</summary>
 internal sealed class ChannelSecrets(SecretProtector protector) : SecretFiles(protector, "notifications", "secret");

@@ -11,7 +11,6 @@ namespace Jarvis.Integrations.Notifications;
 internal sealed partial class ChannelSender(
     IEnumerable<NotificationChannel> kinds,
     ChannelStore store,
-    ChannelSecrets secrets,
     EventLog events,
     OutboundTransport transport,
     ILogger<ChannelSender> log
@@ -51,7 +50,7 @@ internal sealed partial class ChannelSender(
         try
         {
             using var timeout = transport.StartTimeout(channel.SendTimeout, cancellationToken);
-            var receipt = await channel.SendAsync(message, GetValues(target), timeout.Token);
+            var receipt = await channel.SendAsync(message, target.GetValues(), timeout.Token);
             await recordAttempt(target, true, receipt.Response);
             return receipt;
         }
@@ -79,26 +78,6 @@ internal sealed partial class ChannelSender(
             await recordAttempt(target, false, e.Message);
             throw new ChannelException($"{target.Name} failed: {PlainText.Shown(e.Message, 200)}");
         }
-    }
-
-    /// <summary>Returns the channel's field values, including secrets.</summary>
-    public ChannelValues GetValues(StoredChannel channel)
-    {
-        var values = new Dictionary<string, string>(channel.Values);
-        if (channel.Secrets.Count > 0)
-        {
-            foreach (
-                var (id, value) in JsonSerializer.Deserialize(
-                    secrets.Read($"{channel.Id}"),
-                    NotificationsJson.Default.DictionaryStringString
-                )!
-            )
-            {
-                values[id] = value;
-            }
-        }
-
-        return new(values);
     }
 
     // A delivery counts as successful even if its result cannot be saved here.

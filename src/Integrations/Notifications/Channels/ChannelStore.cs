@@ -1,162 +1,111 @@
 using System.Data.Common;
-using System.Text.Json;
+using System.Globalization;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Integrations.Notifications;
 
-/// <summary>A configured channel. Its secrets are stored in a separate file.</summary>
-/// <param name="Id">The ID, which is never reused.</param>
-/// <param name="Kind">Selects the class that sends the messages.</param>
-/// <param name="Name">The unique display name.</param>
-/// <param name="Values">The values of the non-secret fields.</param>
-/// <param name="Secrets">The IDs of the secret fields that are set.</param>
-/// <param name="LastAttempt">The result of the last delivery, or null before the first.</param>
-internal sealed record StoredChannel(
-    long Id,
-    string Kind,
-    string Name,
-    IReadOnlyDictionary<string, string> Values,
-    IReadOnlyList<string> Secrets,
-    LastDeliveryAttempt? LastAttempt
-);
-
-/// <summary>Whether a channel accepted its last message, and its response.</summary>
-public sealed record LastDeliveryAttempt(DateTimeOffset At, bool Accepted, string Response);
-
 /// <summary>
-/// Stores channels and notification settings. Every method throws <see cref="DbException"/> if the database is
-/// unavailable.
+/// Combines the channels with their last results and with the routing rules. Every method throws
+/// <see cref="DbException"/> if the database is unavailable.
 /// </summary>
-internal sealed class ChannelStore(AppDb db, TimeProvider time)
+internal sealed class ChannelStore(
+    ConnectionStore<ChannelSettings> connections,
+    Documents<ChannelStatus> statuses,
+    Documents<NotificationSettings> settings,
+    TimeProvider time
+)
 {
-    public Task<IReadOnlyList<StoredChannel>> ReadAsync(CancellationToken cancellationToken) =>
-        db.ReadCachedAsync(ReadChannels, cancellationToken);
+    /// <summary>Its secrets depend on the registered channel types. See <see cref="ListSecretFields"/>.</summary>
+    public static ConnectionKind<ChannelSettings> Kind { get; } =
+        new(
+            new("notification-channel", NotificationsJson.Default.ChannelSettings) { Id = channel => FormatId(channel.Id) },
+            "Settings → Notifications"
+        );
 
-    public Task<NotificationSettings> ReadSettingsAsync(CancellationToken cancellationToken) =>
-        db.ReadCachedAsync(ReadSettings, cancellationToken);
+    public static DocumentKind<ChannelStatus> StatusKind { get; } =
+        new("notification-channel-status", NotificationsJson.Default.ChannelStatus) { Id = status => FormatId(status.Id) };
 
-    /// <summary>Returns the channels, oldest first.</summary>
-    public static IReadOnlyList<StoredChannel> ReadChannels(AppDbContext context) =>
-        context.Set<ChannelEntity>().OrderBy(e => e.Id).ToList().ConvertAll(ToChannel);
+    public static string FormatId(long id) => id.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>Leaves out removed channels. A route that has lost all of its channels sends to all that remain.</summary>
-    public static NotificationSettings ReadSettings(AppDbContext context)
+    /// <summary>A channel's secrets belong to the values of its <see cref="ChannelField.Place"/> fields.</summary>
+    public static IReadOnlyList<SecretField> ListSecretFields(
+        IEnumerable<NotificationChannel> kinds,
+        ChannelSettings channel
+    )
     {
-        if (context.Set<NotificationSettingsEntity>().SingleOrDefault() is not { } row)
-        {
-            return new();
-        }
-
-        var settings = JsonSerializer.Deserialize(row.Json, NotificationsJson.Default.NotificationSettings)!;
-        var ids = context.Set<ChannelEntity>().Select(e => e.Id).ToList();
-        return settings with
-        {
-            Routes = [.. settings.Routes.Select(r => r with { Channels = [.. r.Channels.Where(ids.Contains)] })],
-        };
+        var fields = kinds.FirstOrDefault(kind => kind.Kind == channel.Kind)?.Fields ?? [];
+        var places = fields.Where(field => field.Place).Select(field => channel.Values.GetValueOrDefault(field.Id));
+        var destination = string.Join('\n', places.Prepend(channel.Kind));
+        return
+        [
+            .. from field in fields
+            where field.Secret
+            let label = char.ToLowerInvariant(field.Label[0]) + field.Label[1..]
+            select new SecretField(field.Id, $"the {label} of the notification channel {channel.Name}", destination),
+        ];
     }
 
-    public Task SaveAsync(NotificationSettings settings, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
-                context.Upsert(
-                    new NotificationSettingsEntity
-                    {
-                        Json = JsonSerializer.Serialize(settings, NotificationsJson.Default.NotificationSettings),
-                    }
-                ),
-            cancellationToken
-        );
+    /// <summary>Returns the channels, oldest first.</summary>
+    public async Task<IReadOnlyList<StoredChannel>> ReadAsync(CancellationToken cancellationToken)
+    {
+        var attempts = (await statuses.ListAsync(cancellationToken)).ToDictionary(s => s.Id, s => s.LastAttempt);
+        return
+        [
+            .. connections
+                .List()
+                .OrderBy(connection => connection.Settings.Id)
+                .Select(connection => new StoredChannel(connection, attempts.GetValueOrDefault(connection.Settings.Id))),
+        ];
+    }
 
-    /// <summary>Inserts the channel if its ID is 0, and otherwise updates it. Returns the ID.</summary>
-    public Task<long> SaveAsync(StoredChannel channel, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
-            {
-                var values = JsonSerializer.Serialize(
-                    new Dictionary<string, string>(channel.Values),
-                    NotificationsJson.Default.DictionaryStringString
-                );
-                var secrets = string.Join(' ', channel.Secrets);
-                if (channel.Id != 0)
-                {
-                    context
-                        .Set<ChannelEntity>()
-                        .Where(e => e.Id == channel.Id)
-                        .ExecuteUpdate(s =>
-                            s.SetProperty(e => e.Name, channel.Name)
-                                .SetProperty(e => e.ValuesJson, values)
-                                .SetProperty(e => e.Secrets, secrets)
-                        );
-                    return channel.Id;
-                }
+    /// <inheritdoc cref="ReadVersionedSettingsAsync"/>
+    public async Task<NotificationSettings> ReadSettingsAsync(CancellationToken cancellationToken) =>
+        (await ReadVersionedSettingsAsync(cancellationToken)).Value;
 
-                var row = new ChannelEntity
-                {
-                    Kind = channel.Kind,
-                    Name = channel.Name,
-                    ValuesJson = values,
-                    Secrets = secrets,
-                };
-                context.Insert(row);
-                return row.Id;
-            },
-            cancellationToken
-        );
+    /// <summary>Leaves out removed channels. A route that has lost all of its channels sends to all that remain.</summary>
+    public async Task<Versioned<NotificationSettings>> ReadVersionedSettingsAsync(CancellationToken cancellationToken)
+    {
+        var (stored, version) = await settings.GetVersionedAsync(cancellationToken);
+        var ids = (await connections.Documents.ListAsync(cancellationToken)).Select(channel => channel.Id).ToList();
+        var routes = stored.Routes.Select(route => route with { Channels = [.. route.Channels.Where(ids.Contains)] });
+        return new(stored with { Routes = [.. routes] }, version);
+    }
 
     /// <summary>Replaces all channels with a watcher's copy. They keep their IDs, which the routes refer to.</summary>
-    public Task ReplaceAllAsync(IReadOnlyList<StoredChannel> channels, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
+    /// <param name="copies">The channels. For one without secrets, the stored channel stays as it is.</param>
+    /// <param name="cancellationToken">Cancels waiting for the database.</param>
+    public Task ReplaceAllAsync(
+        IReadOnlyList<(ChannelSettings Settings, IReadOnlyDictionary<string, string>? Secrets)> copies,
+        CancellationToken cancellationToken
+    ) =>
+        statuses.Db.WriteAsync(
+            database =>
             {
-                context.Set<ChannelEntity>().ExecuteDelete();
-                foreach (var channel in channels)
+                statuses.DeleteAll(database, DocumentFilter.All);
+                foreach (var id in connections.Documents.ListIds(database).Except(copies.Select(c => FormatId(c.Settings.Id))))
                 {
-                    context.Insert(
-                        new ChannelEntity
-                        {
-                            Id = channel.Id,
-                            Kind = channel.Kind,
-                            Name = channel.Name,
-                            ValuesJson = JsonSerializer.Serialize(
-                                new Dictionary<string, string>(channel.Values),
-                                NotificationsJson.Default.DictionaryStringString
-                            ),
-                            Secrets = string.Join(' ', channel.Secrets),
-                        }
-                    );
+                    connections.Documents.Delete(database, id);
+                }
+
+                foreach (var (channel, secrets) in copies.Where(copy => copy.Secrets is not null))
+                {
+                    connections.Save(database, channel, secrets!);
                 }
             },
-            cancellationToken
-        );
-
-    public Task RemoveAsync(long id, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context => context.Set<ChannelEntity>().Where(e => e.Id == id).ExecuteDelete(),
             cancellationToken
         );
 
     public Task RecordAttemptAsync(long id, bool accepted, string response, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
-                context
-                    .Set<ChannelEntity>()
-                    .Where(e => e.Id == id)
-                    .ExecuteUpdate(s =>
-                        s.SetProperty(e => e.LastAttemptAt, time.GetUtcNow())
-                            .SetProperty(e => e.LastAccepted, accepted)
-                            .SetProperty(e => e.LastResponse, response)
-                    ),
+        statuses.Db.WriteAsync(
+            database =>
+            {
+                // The channel may have been removed during the delivery.
+                if (connections.Documents.Find(database, FormatId(id)) is not null)
+                {
+                    statuses.Save(database, new(id, new(time.GetUtcNow(), accepted, response)));
+                }
+            },
             cancellationToken
-        );
-
-    private static StoredChannel ToChannel(ChannelEntity row) =>
-        new(
-            row.Id,
-            row.Kind,
-            row.Name,
-            JsonSerializer.Deserialize(row.ValuesJson, NotificationsJson.Default.DictionaryStringString)!,
-            row.Secrets.Split(' ', StringSplitOptions.RemoveEmptyEntries),
-            row.LastAttemptAt is { } at ? new(at, row.LastAccepted, row.LastResponse) : null
         );
 }

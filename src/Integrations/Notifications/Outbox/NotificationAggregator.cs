@@ -1,5 +1,5 @@
-using System.Text.Json;
 using Jarvis.Platform.Core;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Integrations.Notifications;
 
@@ -8,7 +8,8 @@ namespace Jarvis.Integrations.Notifications;
 /// message, which is updated while it is pending and, if the channel supports it, after it was sent.
 /// </summary>
 internal sealed class NotificationAggregator(
-    AppDbContext context,
+    SqliteConnection connection,
+    NotificationSettings settings,
     IReadOnlyList<KeyValuePair<long, MessageUpdateMode>> channels,
     Func<Notification, IReadOnlyList<string>> getTags,
     Func<string, bool> isCluster,
@@ -37,8 +38,6 @@ internal sealed class NotificationAggregator(
     /// <summary>How long after a message a proposed fix or a call for an operator updates it without alerting again.</summary>
     private static readonly TimeSpan FollowUpWindow = TimeSpan.FromMinutes(5);
 
-    private readonly NotificationSettings _settings = ChannelStore.ReadSettings(context);
-
     /// <summary>The new or more severe notifications, which voice clients speak immediately or not at all.</summary>
     public List<Notification> ToSpeak { get; } = [];
 
@@ -46,12 +45,12 @@ internal sealed class NotificationAggregator(
     public IReadOnlyCollection<long> ScopedChannels { get; set; } = [];
 
     private TimeSpan ReminderInterval =>
-        _settings.ReminderHours > 0 ? TimeSpan.FromHours(_settings.ReminderHours) : NoReminderInterval;
+        settings.ReminderHours > 0 ? TimeSpan.FromHours(settings.ReminderHours) : NoReminderInterval;
 
     public void Add(Notification update)
     {
-        var row = context.Find<NotificationThreadEntity>(update.Thread);
-        var previous = row is null ? null : Deserialize(row.NotificationJson);
+        var row = ThreadTable.Find(connection, update.Thread);
+        var previous = row is null ? null : Notification.FromJson(row.NotificationJson);
         if (update.IsGroupMember)
         {
             AddGroupMember(update, hasThread: previous is not null);
@@ -122,7 +121,7 @@ internal sealed class NotificationAggregator(
         if (
             shouldAlert
             && isWorse
-            && NotificationRouter.ShouldSpeak(_settings, notification, getTags(notification), now)
+            && NotificationRouter.ShouldSpeak(settings, notification, getTags(notification), now)
         )
         {
             ToSpeak.Add(notification);
@@ -133,25 +132,13 @@ internal sealed class NotificationAggregator(
     public void AddReminders()
     {
         // Only a silence puts a thread in the future. Otherwise the clock was set back, and the interval starts again.
-        var ahead = context
-            .Set<NotificationThreadEntity>()
-            .Where(e => e.IsOpen && e.NotifiedAt > now)
-            .Select(e => e.NotificationJson)
-            .ToList();
-        foreach (var notification in ahead.Select(Deserialize).Where(n => !(n.SilencedUntil > now)))
+        var ahead = ThreadTable.ListOpenNotifiedAfter(connection, now);
+        foreach (var notification in ahead.Where(n => !(n.SilencedUntil > now)))
         {
             SaveThread(notification, now);
         }
 
-        var cutoff = now - ReminderInterval;
-        var due = context
-            .Set<NotificationThreadEntity>()
-            .Where(e => e.IsOpen && e.NotifiedAt <= cutoff)
-            .OrderBy(e => e.Thread)
-            .Take(MaxRemindersPerRun)
-            .Select(e => e.NotificationJson)
-            .ToList()
-            .ConvertAll(Deserialize);
+        var due = ThreadTable.ListOpenNotifiedUntil(connection, now - ReminderInterval, MaxRemindersPerRun);
         foreach (var notification in due.Where(n => !(n.SilencedUntil > now)))
         {
             SaveThread(notification with { WasReminded = true }, now);
@@ -189,8 +176,7 @@ internal sealed class NotificationAggregator(
             {
                 if (FindPending(member.Thread, path.Key) is { } pending)
                 {
-                    pending.Drop(now, "The message about all stopped guests includes this one.");
-                    context.Save(pending);
+                    Drop(pending, "The message about all stopped guests includes this one.");
                 }
             }
         }
@@ -223,14 +209,13 @@ internal sealed class NotificationAggregator(
             }
             else if (member.IsResolved && FindPending(member.Thread, path.Key) is { } pending)
             {
-                pending.Drop(now, "The problem ended while it was silenced.");
-                context.Save(pending);
+                Drop(pending, "The problem ended while it was silenced.");
             }
         }
     }
 
     private IReadOnlyList<DeliveryPath> GetPaths(Notification notification, IReadOnlyList<string> tags) =>
-        NotificationRouter.GetPaths(_settings, [.. channels.Select(c => c.Key)], notification, tags, now, isCluster);
+        NotificationRouter.GetPaths(settings, [.. channels.Select(c => c.Key)], notification, tags, now, isCluster);
 
     private void Enqueue(Notification thread, bool shouldAlert, bool isFollowUp = false) =>
         Enqueue(thread with { Parts = null }, GetPaths(thread, getTags(thread)), shouldAlert, isFollowUp);
@@ -259,20 +244,19 @@ internal sealed class NotificationAggregator(
             {
                 if (isDecided)
                 {
-                    pending.Drop(now, "The request was approved or denied before this message was sent.");
-                    context.Save(pending);
+                    Drop(pending, "The request was approved or denied before this message was sent.");
                 }
                 else if (
                     notification.IsBeingFixed
                     && updateMode is MessageUpdateMode.Immutable
-                    && _settings.GroupSeconds > 0
+                    && settings.GroupSeconds > 0
                 )
                 {
                     DelayPending(pending, notification);
                 }
                 else
                 {
-                    var due = notification.IsResolved || skipsHold ? now : now.AddSeconds(_settings.GroupSeconds);
+                    var due = notification.IsResolved || skipsHold ? now : now.AddSeconds(settings.GroupSeconds);
                     UpdatePending(pending, message, shouldAlert && !isUpdate, path.QuietUntil ?? heldUntil ?? due);
                 }
             }
@@ -284,7 +268,7 @@ internal sealed class NotificationAggregator(
                     || notification.Kind is NotificationKind.Problem or NotificationKind.Visitor
                         && updateMode is MessageUpdateMode.Immutable
                         && !skipsHold;
-                var due = isDelayed ? now.AddSeconds(_settings.GroupSeconds) : heldUntil ?? now;
+                var due = isDelayed ? now.AddSeconds(settings.GroupSeconds) : heldUntil ?? now;
                 Insert(message, path, shouldAlert, path.QuietUntil > due ? path.QuietUntil.Value : due);
             }
             else if (
@@ -319,85 +303,43 @@ internal sealed class NotificationAggregator(
 
         var canWait = isReturningPush && !notification.Urgent;
         return TimeSpan.FromSeconds(
-            Math.Min(canWait ? ReturnedPushHoldSeconds : PushHoldSeconds, _settings.GroupSeconds)
+            Math.Min(canWait ? ReturnedPushHoldSeconds : PushHoldSeconds, settings.GroupSeconds)
         );
     }
 
     private void Insert(Notification notification, DeliveryPath path, bool shouldAlert, DateTimeOffset due) =>
-        context.Insert(
-            new DeliveryEntity
-            {
-                Key = Guid.NewGuid().ToString("N"),
-                Thread = notification.Thread,
-                PathKey = path.Key,
-                Channel = path.Channels[0],
-                FallbackChannels = string.Join(',', path.Channels.Skip(1)),
-                NotificationJson = Serialize(notification),
-                Severity = (int)notification.Severity,
-                ShouldAlert = shouldAlert,
-                State = DeliveryState.Waiting,
-                CreatedAt = now,
-                DueAt = due,
-            }
-        );
+        DeliveryTable.Insert(connection, notification, path, shouldAlert, now, due);
 
     // A delivery that has already failed keeps its retry backoff.
-    private void UpdatePending(DeliveryEntity pending, Notification notification, bool shouldAlert, DateTimeOffset due)
+    private void UpdatePending(DeliveryRow pending, Notification notification, bool shouldAlert, DateTimeOffset due)
     {
-        pending.NotificationJson = Serialize(notification);
-        pending.Severity = (int)notification.Severity;
-        pending.ShouldAlert |= shouldAlert;
-        if (pending.Attempts == 0 && due < pending.DueAt)
-        {
-            pending.DueAt = due;
-        }
-
-        context.Save(pending);
+        var dueAt = pending.Attempts == 0 && due < pending.DueAt ? due : pending.DueAt;
+        SavePending(pending with { ShouldAlert = pending.ShouldAlert || shouldAlert, DueAt = dueAt }, notification);
     }
 
-    private void DelayPending(DeliveryEntity pending, Notification notification)
+    private void DelayPending(DeliveryRow pending, Notification notification)
     {
-        pending.NotificationJson = Serialize(notification);
-        pending.Severity = (int)notification.Severity;
-        if (pending.Attempts == 0 && pending.DueAt < pending.CreatedAt + MaxHold)
-        {
-            pending.DueAt = pending.CreatedAt + MaxHold;
-        }
-
-        context.Save(pending);
+        var latest = pending.CreatedAt + MaxHold;
+        var dueAt = pending.Attempts == 0 && pending.DueAt < latest ? latest : pending.DueAt;
+        SavePending(pending with { DueAt = dueAt }, notification);
     }
 
-    private void SaveThread(Notification notification, DateTimeOffset? notifiedAt) =>
-        context.Upsert(
-            new NotificationThreadEntity
+    private void SavePending(DeliveryRow pending, Notification notification) =>
+        DeliveryTable.Update(
+            connection,
+            pending with
             {
-                Thread = notification.Thread,
-                NotificationJson = Serialize(notification),
-                IsOpen = notification is { Kind: NotificationKind.Problem, IsResolved: false, NeedsNoReminder: false },
-                NotifiedAt = notifiedAt
-                    ?? context.Find<NotificationThreadEntity>(notification.Thread)?.NotifiedAt
-                    ?? now,
+                NotificationJson = notification.ToJson(),
+                Severity = (int)notification.Severity,
             }
         );
 
-    private DeliveryEntity? FindPending(string thread, string path) =>
-        context
-            .Set<DeliveryEntity>()
-            .OrderBy(e => e.Id)
-            .FirstOrDefault(e => e.Thread == thread && e.State == DeliveryState.Waiting && e.PathKey == path);
+    private void Drop(DeliveryRow pending, string reason) => DeliveryTable.Update(connection, pending.Drop(now, reason));
 
-    private bool WasSent(string thread, string path) =>
-        context
-            .Set<DeliveryEntity>()
-            .Any(e =>
-                e.Thread == thread
-                && (e.State == DeliveryState.Sent || e.State == DeliveryState.Sending)
-                && e.PathKey == path
-            );
+    private void SaveThread(Notification notification, DateTimeOffset? notifiedAt) =>
+        ThreadTable.Save(connection, notification, notifiedAt, now);
 
-    private static string Serialize(Notification notification) =>
-        JsonSerializer.Serialize(notification, NotificationsJson.Default.Notification);
+    private DeliveryRow? FindPending(string thread, string path) => DeliveryTable.FindWaiting(connection, thread, path);
 
-    private static Notification Deserialize(string text) =>
-        JsonSerializer.Deserialize(text, NotificationsJson.Default.Notification)!;
+    private bool WasSent(string thread, string path) => DeliveryTable.WasSent(connection, thread, path);
 }

@@ -52,12 +52,14 @@ internal sealed partial class NotificationEventConsumer(
             .Where(c => includesChannel(c.Id))
             .Select(c => KeyValuePair.Create(c.Id, sender.GetImplementation(c).UpdateMode))
             .ToList();
+        var settings = await store.ReadSettingsAsync(cancellationToken);
         IReadOnlyList<Notification> toSpeak = [];
         await outbox.WriteAsync(
-            context =>
+            connection =>
             {
                 var aggregator = new NotificationAggregator(
-                    context,
+                    connection,
+                    settings,
                     channels,
                     GetGuestTags,
                     key => clusters.Find(key) is not null,

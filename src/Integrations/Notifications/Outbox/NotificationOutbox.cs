@@ -1,9 +1,8 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Jarvis.Safety;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Integrations.Notifications;
 
@@ -64,7 +63,7 @@ public sealed record DeliveryView(
 /// <summary>
 /// The durable queue and history of deliveries. A message is retried until the service accepts it, for up to a day.
 /// </summary>
-internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposable
+internal sealed class NotificationOutbox(AppDb db, ChannelStore channelStore, TimeProvider time) : IDisposable
 {
     private const int MaxPendingPerChannel = 1_000;
     private const int MaxHistory = 5_000;
@@ -84,23 +83,28 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
 
     /// <summary>Returns the ID of the last processed event, or null before the first start.</summary>
     public Task<long?> GetCursorAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(context => context.Set<NotificationCursorEntity>().SingleOrDefault()?.EventId, cancellationToken);
+        db.ReadAsync(DeliveryTable.FindCursor, cancellationToken);
 
     /// <summary>Queues notifications and saves the event log cursor in one transaction.</summary>
-    public async Task WriteAsync(Action<AppDbContext>? enqueue, long? cursor, CancellationToken cancellationToken)
+    public async Task WriteAsync(Action<SqliteConnection>? enqueue, long? cursor, CancellationToken cancellationToken)
     {
         await db.WriteAsync(
-            context =>
+            connection =>
             {
                 if (enqueue is not null)
                 {
-                    enqueue(context);
-                    DropOverflow(context);
+                    enqueue(connection);
+                    DeliveryTable.DropOverflow(
+                        connection,
+                        MaxPendingPerChannel,
+                        "Too many messages were pending, so the oldest and least severe were dropped.",
+                        Now
+                    );
                 }
 
                 if (cursor is { } eventId)
                 {
-                    context.Upsert(new NotificationCursorEntity { EventId = eventId });
+                    DeliveryTable.SaveCursor(connection, eventId);
                 }
             },
             cancellationToken
@@ -114,32 +118,22 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     /// <summary>Returns the deliveries that are due now or within <paramref name="ahead"/>.</summary>
     public Task<IReadOnlyList<Delivery>> GetDueAsync(TimeSpan ahead, CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<Delivery>>(
-            context =>
-            {
-                var limit = Now + ahead;
-                return Load(
-                    context,
-                    Waiting(context).Where(e => e.DueAt <= limit).OrderBy(e => e.Attempts).ThenBy(e => e.Id)
-                );
-            },
+            connection => DeliveryTable.ListDue(connection, Now + ahead).ConvertAll(ToDelivery),
             cancellationToken
         );
 
     /// <summary>Returns the time until the next delivery is due, or null if none is pending.</summary>
     public Task<TimeSpan?> GetTimeUntilNextAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(context => Waiting(context).Min(e => (DateTimeOffset?)e.DueAt) - Now, cancellationToken);
+        db.ReadAsync(connection => DeliveryTable.FindNextDueTime(connection) - Now, cancellationToken);
 
     /// <summary>Makes the deliveries due that were queued or postponed before the clock was set back.</summary>
     public async Task ReleaseStrandedAsync(CancellationToken cancellationToken)
     {
         var released = await db.WriteAsync(
-            context =>
+            connection =>
             {
                 var now = Now;
-                var (latestCreation, latestRetry) = (now + ClockTolerance, now + MaxRetryDelay);
-                return Waiting(context)
-                    .Where(e => e.CreatedAt > latestCreation || (e.Attempts > 0 && e.DueAt > latestRetry))
-                    .ExecuteUpdate(s => s.SetProperty(e => e.DueAt, now).SetProperty(e => e.CreatedAt, now));
+                return DeliveryTable.ReleaseStranded(connection, now + ClockTolerance, now + MaxRetryDelay, now);
             },
             cancellationToken
         );
@@ -175,16 +169,7 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     /// <param name="busyChannels">The channels that are sending right now, which are skipped.</param>
     /// <param name="cancellationToken">Cancels waiting for the database.</param>
     public Task RecoverAsync(IReadOnlyList<long> busyChannels, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
-                context
-                    .Set<DeliveryEntity>()
-                    .Where(e => e.State == DeliveryState.Sending && !busyChannels.Contains(e.Channel))
-                    .ExecuteUpdate(s =>
-                        s.SetProperty(e => e.State, DeliveryState.Waiting).SetProperty(e => e.IsPossibleDuplicate, true)
-                    ),
-            cancellationToken
-        );
+        db.WriteAsync(connection => DeliveryTable.RequeueInterrupted(connection, busyChannels), cancellationToken);
 
     /// <summary>
     /// Must be called before sending. Returns the current versions of the deliveries that are still pending, because
@@ -195,17 +180,16 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync<IReadOnlyList<Delivery>>(
-            context =>
+            connection =>
             {
                 List<Delivery> pending = [];
                 foreach (var id in deliveries.Select(delivery => delivery.Id))
                 {
-                    var row = Waiting(context).Where(e => e.Id == id);
-                    pending.AddRange(Load(context, row));
-                    row.ExecuteUpdate(s =>
-                        s.SetProperty(e => e.State, DeliveryState.Sending)
-                            .SetProperty(e => e.Attempts, e => e.Attempts + 1)
-                    );
+                    if (DeliveryTable.Find(connection, id) is { State: DeliveryState.Waiting } row)
+                    {
+                        pending.Add(ToDelivery(row));
+                        DeliveryTable.MarkSending(connection, id);
+                    }
                 }
 
                 return pending;
@@ -220,21 +204,7 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync(
-            context =>
-            {
-                foreach (var id in deliveries.Select(delivery => delivery.Id))
-                {
-                    context
-                        .Set<DeliveryEntity>()
-                        .Where(e => e.Id == id)
-                        .ExecuteUpdate(s =>
-                            s.SetProperty(e => e.State, DeliveryState.Sent)
-                                .SetProperty(e => e.EndedAt, Now)
-                                .SetProperty(e => e.Response, response)
-                                .SetProperty(e => e.MessageId, messageId)
-                        );
-                }
-            },
+            connection => DeliveryTable.MarkSent(connection, deliveries.Select(d => d.Id), response, messageId, Now),
             cancellationToken
         );
 
@@ -249,11 +219,11 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     )
     {
         await db.WriteAsync(
-            context =>
+            connection =>
             {
                 foreach (var delivery in deliveries)
                 {
-                    RecordFailure(context, delivery, reason, retryAfter);
+                    RecordFailure(connection, delivery, reason, retryAfter);
                 }
             },
             cancellationToken
@@ -266,13 +236,7 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     /// </summary>
     public async Task RetryNowAsync(long channel, CancellationToken cancellationToken)
     {
-        await db.WriteAsync(
-            context =>
-                Waiting(context)
-                    .Where(e => e.Channel == channel && e.Attempts > 0)
-                    .ExecuteUpdate(s => s.SetProperty(e => e.DueAt, Now)),
-            cancellationToken
-        );
+        await db.WriteAsync(connection => DeliveryTable.RetryNow(connection, channel, Now), cancellationToken);
         Wake();
     }
 
@@ -281,12 +245,11 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     /// </summary>
     public Task RemoveChannelAsync(long channel, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                foreach (var row in Waiting(context).Where(e => e.Channel == channel).ToList())
+                foreach (var row in DeliveryTable.ListWaiting(connection, channel))
                 {
-                    row.SkipChannel(Now, "Its channel was removed.");
-                    context.Save(row);
+                    DeliveryTable.Update(connection, row.SkipChannel(Now, "Its channel was removed."));
                 }
             },
             cancellationToken
@@ -295,12 +258,12 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     /// <summary>Moves a delivery that its channel's user may not see to the next fallback channel, or drops it.</summary>
     public Task WithholdAsync(Delivery delivery, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                if (context.Find<DeliveryEntity>(delivery.Id) is { } row)
+                if (DeliveryTable.Find(connection, delivery.Id) is { } row)
                 {
-                    row.SkipChannel(Now, "It is outside the role or scope of the chat's user.");
-                    context.Save(row);
+                    var skipped = row.SkipChannel(Now, "It is outside the role or scope of the chat's user.");
+                    DeliveryTable.Update(connection, skipped);
                 }
             },
             cancellationToken
@@ -309,156 +272,68 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     /// <summary>Deletes old finished deliveries and closed threads.</summary>
     public Task ApplyRetentionAsync(TimeSpan retention, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
                 var cutoff = Now - retention;
-                var deliveries = context.Set<DeliveryEntity>();
-                var lastExcessId = (deliveries.Max(e => (long?)e.Id) ?? 0) - MaxHistory;
-                deliveries
-                    .Where(e => e.EndedAt < cutoff || (e.EndedAt != null && e.Id <= lastExcessId))
-                    .ExecuteDelete();
-                context.Set<NotificationThreadEntity>().Where(e => e.NotifiedAt < cutoff && !e.IsOpen).ExecuteDelete();
+                DeliveryTable.DeleteFinished(connection, cutoff, MaxHistory);
+                ThreadTable.DeleteClosed(connection, cutoff);
             },
             cancellationToken
         );
 
     /// <summary>Returns deliveries, newest first.</summary>
-    public Task<IReadOnlyList<DeliveryView>> ListAsync(
+    public async Task<IReadOnlyList<DeliveryView>> ListAsync(
         long? before,
         int limit,
         string? thread,
         CancellationToken cancellationToken
-    ) =>
-        db.ReadAsync<IReadOnlyList<DeliveryView>>(
-            context =>
-            {
-                var channelNames = context.Set<ChannelEntity>().ToDictionary(e => e.Id, e => e.Name);
-                return context
-                    .Set<DeliveryEntity>()
-                    .Where(e => (before == null || e.Id < before) && (thread == null || e.Thread == thread))
-                    .OrderByDescending(e => e.Id)
-                    .Take(limit)
-                    .ToList()
-                    .ConvertAll(row => ToView(row, channelNames.GetValueOrDefault(row.Channel)));
-            },
-            cancellationToken
-        );
+    )
+    {
+        var channelNames = (await channelStore.ReadAsync(cancellationToken)).ToDictionary(c => c.Id, c => c.Name);
+        var rows = await db.ReadAsync(connection => DeliveryTable.List(connection, before, thread, limit), cancellationToken);
+        return rows.ConvertAll(row => ToView(row, channelNames.GetValueOrDefault(row.Channel)));
+    }
 
     /// <summary>Returns the problems that are open and not acknowledged, least recently notified first.</summary>
     public Task<List<Notification>> ListOpenThreadsAsync(int limit, CancellationToken cancellationToken) =>
-        db.ReadAsync(
-            context =>
-                context
-                    .Set<NotificationThreadEntity>()
-                    .Where(e => e.IsOpen)
-                    .OrderBy(e => e.NotifiedAt)
-                    .Take(limit)
-                    .Select(e => e.NotificationJson)
-                    .ToList()
-                    .ConvertAll(Deserialize),
-            cancellationToken
-        );
+        db.ReadAsync(connection => ThreadTable.ListOpen(connection, limit), cancellationToken);
 
     /// <summary>
     /// Returns when the newest pending alert that has failed was queued, or null if none has failed. Reports, reminders
     /// that users set, and silent updates are not alerts.
     /// </summary>
     public Task<DateTimeOffset?> GetNewestFailureAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(
-            context =>
-                context
-                    .Set<DeliveryEntity>()
-                    .Where(e =>
-                        (e.State == DeliveryState.Waiting || e.State == DeliveryState.Sending) && e.Response != null
-                    )
-                    .Where(e => e.ShouldAlert && e.Severity > (int)Severity.Info)
-                    .Max(e => (DateTimeOffset?)e.CreatedAt),
-            cancellationToken
-        );
+        db.ReadAsync(DeliveryTable.FindNewestFailure, cancellationToken);
 
     /// <summary>
     /// Returns those of the threads that need no first message: a channel has accepted it, or no route matched it.
     /// </summary>
     public Task<HashSet<string>> FindAnnouncedAsync(List<string> threads, CancellationToken cancellationToken) =>
         db.ReadAsync(
-            context =>
-            {
-                var deliveries = context
-                    .Set<DeliveryEntity>()
-                    .Where(e => threads.Contains(e.Thread) && e.ShouldAlert)
-                    .Select(e => new
-                    {
-                        e.Thread,
-                        e.State,
-                        e.CreatedAt,
-                    })
-                    .ToLookup(e => e.Thread);
-                return context
-                    .Set<NotificationThreadEntity>()
-                    .Where(e => threads.Contains(e.Thread))
-                    .Select(e => e.Thread)
-                    .AsEnumerable()
-                    .Where(IsAnnounced)
-                    .ToHashSet(StringComparer.Ordinal);
-
-                bool IsAnnounced(string thread)
-                {
-                    var pendingSince = deliveries[thread]
-                        .Where(e => e.State is DeliveryState.Waiting or DeliveryState.Sending)
-                        .Min(e => (DateTimeOffset?)e.CreatedAt);
-                    return pendingSince is null
-                        || deliveries[thread].Any(e => e.State is DeliveryState.Sent && e.CreatedAt >= pendingSince);
-                }
-            },
+            connection =>
+                threads
+                    .Where(thread => ThreadTable.Find(connection, thread) is not null)
+                    .Where(thread => !DeliveryTable.HasUnsentAlert(connection, thread))
+                    .ToHashSet(StringComparer.Ordinal),
             cancellationToken
         );
 
     /// <summary>Ends a thread without a message: drops its pending deliveries and stops its reminders.</summary>
     public Task DiscardThreadAsync(string thread, string reason, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                foreach (var row in Waiting(context).Where(e => e.Thread == thread).ToList())
-                {
-                    row.Drop(Now, reason);
-                    context.Save(row);
-                }
-
-                context.Set<NotificationThreadEntity>().Where(e => e.Thread == thread).ExecuteDelete();
+                DeliveryTable.DropWaiting(connection, thread, reason, Now);
+                ThreadTable.Delete(connection, thread);
             },
             cancellationToken
         );
 
     public void Dispose() => _changed.Dispose();
 
-    private void DropOverflow(AppDbContext context)
+    private void RecordFailure(SqliteConnection connection, Delivery delivery, string reason, TimeSpan? retryAfter)
     {
-        var fullChannels = Waiting(context)
-            .GroupBy(e => e.Channel)
-            .Where(rows => rows.Count() > MaxPendingPerChannel)
-            .Select(rows => rows.Key)
-            .ToList();
-        foreach (var channel in fullChannels)
-        {
-            Waiting(context)
-                .Where(e => e.Channel == channel)
-                .OrderByDescending(e => e.Severity)
-                .ThenByDescending(e => e.Id)
-                .Skip(MaxPendingPerChannel)
-                .ExecuteUpdate(s =>
-                    s.SetProperty(e => e.State, DeliveryState.Dropped)
-                        .SetProperty(e => e.EndedAt, Now)
-                        .SetProperty(
-                            e => e.Response,
-                            "Too many messages were pending, so the oldest and least severe were dropped."
-                        )
-                );
-        }
-    }
-
-    private void RecordFailure(AppDbContext context, Delivery delivery, string reason, TimeSpan? retryAfter)
-    {
-        if (context.Find<DeliveryEntity>(delivery.Id) is not { } row)
+        if (DeliveryTable.Find(connection, delivery.Id) is not { } row)
         {
             return;
         }
@@ -467,19 +342,19 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
         List<long> channels = hasExpired
             ? [delivery.Channel, .. delivery.FallbackChannels]
             : [.. delivery.FallbackChannels, delivery.Channel];
-        row.State = hasExpired ? DeliveryState.Failed : DeliveryState.Waiting;
-        row.Response = reason;
-        row.DueAt = Now + GetRetryDelay(delivery.Attempts + 1, channels.Count, retryAfter);
-        row.Channel = channels[0];
-        row.FallbackChannels = string.Join(',', channels.Skip(1));
-        row.EndedAt = hasExpired ? Now : null;
-        // Drop a superseded message: an alert that arrives after its resolution would be misleading.
-        if (!hasExpired && IsSuperseded(context, row))
+        var failed = row with
         {
-            row.Drop(Now, "Replaced by a newer message.");
-        }
+            State = hasExpired ? DeliveryState.Failed : DeliveryState.Waiting,
+            Response = reason,
+            DueAt = Now + GetRetryDelay(delivery.Attempts + 1, channels.Count, retryAfter),
+            Channel = channels[0],
+            FallbackChannels = string.Join(',', channels.Skip(1)),
+            EndedAt = hasExpired ? Now : null,
+        };
 
-        context.Save(row);
+        // Drop a superseded message: an alert that arrives after its resolution would be misleading.
+        var isSuperseded = !hasExpired && DeliveryTable.IsSuperseded(connection, row);
+        DeliveryTable.Update(connection, isSuperseded ? failed.Drop(Now, "Replaced by a newer message.") : failed);
     }
 
     private static TimeSpan GetRetryDelay(int attempts, int channelCount, TimeSpan? retryAfter)
@@ -498,61 +373,25 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
         return requested > MaxRetryDelay ? MaxRetryDelay : requested;
     }
 
-    private static bool IsSuperseded(AppDbContext context, DeliveryEntity row) =>
-        context
-            .Set<DeliveryEntity>()
-            .Any(e =>
-                e.Thread == row.Thread
-                && e.PathKey == row.PathKey
-                && e.Id > row.Id
-                && (
-                    e.State == DeliveryState.Waiting
-                    || e.State == DeliveryState.Sending
-                    || e.State == DeliveryState.Sent
-                )
-            );
-
-    private static IQueryable<DeliveryEntity> Waiting(AppDbContext context) =>
-        context.Set<DeliveryEntity>().Where(e => e.State == DeliveryState.Waiting);
-
-    private static List<Delivery> Load(AppDbContext context, IQueryable<DeliveryEntity> rows) =>
-        rows.Select(row => new
-            {
-                Row = row,
-                PreviousMessageId = context
-                    .Set<DeliveryEntity>()
-                    .Where(e =>
-                        e.Thread == row.Thread
-                        && e.Channel == row.Channel
-                        && e.State == DeliveryState.Sent
-                        && e.MessageId != null
-                    )
-                    .OrderByDescending(e => e.Id)
-                    .Select(e => e.MessageId)
-                    .FirstOrDefault(),
-            })
-            .ToList()
-            .ConvertAll(result => ToDelivery(result.Row, result.PreviousMessageId));
-
-    private static Delivery ToDelivery(DeliveryEntity row, string? previousMessageId) =>
+    private static Delivery ToDelivery(DeliveryRow row) =>
         new(
             row.Id,
             row.Key,
             row.Thread,
             row.Channel,
             row.GetFallbackChannels(),
-            Deserialize(row.NotificationJson),
+            Notification.FromJson(row.NotificationJson),
             row.ShouldAlert,
             row.Attempts,
             row.IsPossibleDuplicate,
             row.CreatedAt,
             row.DueAt,
-            previousMessageId
+            row.PreviousMessageId
         );
 
-    private static DeliveryView ToView(DeliveryEntity row, string? channelName)
+    private static DeliveryView ToView(DeliveryRow row, string? channelName)
     {
-        var notification = Deserialize(row.NotificationJson);
+        var notification = Notification.FromJson(row.NotificationJson);
         return new(
             row.Id,
             notification.Headline,
@@ -568,7 +407,4 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
             Notification = notification,
         };
     }
-
-    private static Notification Deserialize(string json) =>
-        JsonSerializer.Deserialize(json, NotificationsJson.Default.Notification)!;
 }

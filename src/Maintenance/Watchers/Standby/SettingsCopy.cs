@@ -1,7 +1,6 @@
-using System.Globalization;
-using System.Text.Json;
 using Jarvis.Integrations.Notifications;
 using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Maintenance.Watchers;
 
@@ -12,7 +11,7 @@ internal sealed class SettingsCopy(
     WatchedClusters clusters,
     ChannelStore channels,
     ChannelSender sender,
-    ChannelSecrets secrets,
+    Documents<NotificationSettings> notificationSettings,
     PushKeys pushKeys,
     NotificationOutbox outbox,
     MonitorSettingsStore thresholds,
@@ -34,7 +33,7 @@ internal sealed class SettingsCopy(
         await ReplaceChannelsAsync(usable, settings.PushKeys, cancellationToken);
 
         // Messages are delayed to include a cause or a fix, and a watcher finds neither.
-        await channels.SaveAsync(settings.Notifications with { GroupSeconds = 0 }, cancellationToken);
+        await notificationSettings.SaveAsync(settings.Notifications with { GroupSeconds = 0 }, cancellationToken);
         await thresholds.SaveAsync(settings.Thresholds, "Jarvis", cancellationToken);
         await rules.ReplaceWindowsAsync(settings.Windows, cancellationToken);
 
@@ -61,26 +60,7 @@ internal sealed class SettingsCopy(
         var existing = await channels.ReadAsync(cancellationToken);
         foreach (var removed in existing.ExceptBy(copies.Select(c => c.Id), c => c.Id))
         {
-            secrets.Remove(GetSecretName(removed.Id));
             await outbox.RemoveChannelAsync(removed.Id, cancellationToken);
-        }
-
-        List<StoredChannel> next = [];
-        foreach (var copy in copies)
-        {
-            if (copy.Secrets is null)
-            {
-                // The main instance cannot send through this channel, so the earlier copy is the only one that works.
-                next.AddRange(existing.Where(channel => channel.Id == copy.Id));
-                continue;
-            }
-
-            var values = new Dictionary<string, string>(copy.Secrets);
-            secrets.Write(
-                GetSecretName(copy.Id),
-                JsonSerializer.Serialize(values, NotificationsJson.Default.DictionaryStringString)
-            );
-            next.Add(new(copy.Id, copy.Kind, copy.Name, copy.Values, [.. values.Keys], null));
         }
 
         if (keys is null)
@@ -92,8 +72,10 @@ internal sealed class SettingsCopy(
             pushKeys.Replace(keys.PublicKey, keys.PrivateKey);
         }
 
-        await channels.ReplaceAllAsync(next, cancellationToken);
+        // A copy has no secrets if the main instance has lost them. The earlier copy is then the only one that works.
+        await channels.ReplaceAllAsync(
+            [.. copies.Select(copy => (new ChannelSettings(copy.Id, copy.Kind, copy.Name, copy.Values), copy.Secrets))],
+            cancellationToken
+        );
     }
-
-    private static string GetSecretName(long channel) => channel.ToString(CultureInfo.InvariantCulture);
 }

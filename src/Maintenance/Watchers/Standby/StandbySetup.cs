@@ -49,12 +49,8 @@ internal static class StandbySetup
         // Only the main instance knows whether hard disks may be woken.
         builder.Services.Configure<MonitoringOptions>(options => options.SmartOfHardDisks = false);
 
-        // The demo is never started, and the service checks stay empty.
-        builder
-            .Services.AddSingleton<DemoSimulator>()
-            .AddSingleton<ServiceCheckStore>()
-            .AddSingleton<ServiceCheckRegistry>()
-            .AddSingleton<RemediationRuleStore>();
+        // The demo is never started.
+        builder.Services.AddSingleton<DemoSimulator>();
         builder
             .Services.AddSingleton(pairing)
             .AddSingleton(s => new MainInstanceClient(

@@ -16,7 +16,7 @@ internal sealed class EvaluationContextFactory(
     public async Task<EvaluationContext> CreateAsync(ClusterMonitorState state, CancellationToken cancellationToken)
     {
         var key = state.Cluster.Key;
-        var windows = await rules.GetWindowsOrCachedAsync(cancellationToken);
+        var windows = rules.GetCachedWindows();
         var checks = await GetServiceChecksAsync(cancellationToken);
         var now = time.GetUtcNow();
         var downtime = state.Cluster.PlannedDowntime;

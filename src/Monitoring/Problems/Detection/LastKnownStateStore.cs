@@ -1,12 +1,16 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
+using Dapper;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Monitoring.Problems;
 
-/// <summary>A guest or node that is expected to be running. See <see cref="LastKnownStateEntity"/>.</summary>
+/// <summary>A guest or node that is expected to be running. One without a state is intentionally off.</summary>
+/// <param name="Target"><c>guest/VMID</c> or <c>node/NAME</c>.</param>
+/// <param name="Node">The node, or the guest's node.</param>
+/// <param name="StartedAt">When the guest started. Null for a node.</param>
 internal sealed record LastKnownState(string Target, string Node, DateTimeOffset? StartedAt);
 
 /// <summary>
@@ -30,11 +34,12 @@ internal sealed class LastKnownStateStore(AppDb db) : IClusterData
         }
 
         var states = await db.ReadAsync(
-            context =>
-                context
-                    .Set<LastKnownStateEntity>()
-                    .Where(e => e.Cluster == cluster.Key)
-                    .Select(e => new LastKnownState(e.Target, e.Node, e.StartedAt))
+            connection =>
+                connection
+                    .Query<LastKnownState>(
+                        "SELECT target, node, started_at FROM last_known_states WHERE cluster = @Key",
+                        new { cluster.Key }
+                    )
                     .ToList(),
             cancellationToken
         );
@@ -64,7 +69,7 @@ internal sealed class LastKnownStateStore(AppDb db) : IClusterData
         var outdated = saved.Values.Where(s => next.GetValueOrDefault(s.Target) != s).Select(s => s.Target).ToList();
         try
         {
-            await db.WriteAsync(context => Replace(context, cluster.Key, outdated, changed), cancellationToken);
+            await db.WriteAsync(connection => Replace(connection, cluster.Key, outdated, changed), cancellationToken);
             _saved.TryUpdate(cluster.Key, next, saved);
         }
         catch (DbException)
@@ -77,20 +82,24 @@ internal sealed class LastKnownStateStore(AppDb db) : IClusterData
     /// <exception cref="DbException">The states cannot be deleted.</exception>
     public Task DeleteOtherClustersAsync(List<string> keys, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context => context.Set<LastKnownStateEntity>().Where(e => !keys.Contains(e.Cluster)).ExecuteDelete(),
+            connection =>
+                connection.Execute(
+                    "DELETE FROM last_known_states WHERE cluster NOT IN (SELECT value FROM json_each(@keys))",
+                    new { keys = SqlList.From(keys) }
+                ),
             cancellationToken
         );
 
-    public void DeleteRows(AppDbContext context, string key)
+    public void DeleteRows(SqliteConnection connection, string key)
     {
         _saved.TryRemove(key, out _);
-        context.Set<LastKnownStateEntity>().Where(e => e.Cluster == key).ExecuteDelete();
+        connection.Execute("DELETE FROM last_known_states WHERE cluster = @key", new { key });
     }
 
     /// <summary>The demo's simulator starts in its initial state with every start of the server.</summary>
     private static bool IsStored(LiveCluster cluster) => cluster.Entry.Origin is not ClusterOrigin.Demo;
 
-    private void Replace(AppDbContext context, string key, List<string> outdated, List<LastKnownState> changed)
+    private void Replace(SqliteConnection connection, string key, List<string> outdated, List<LastKnownState> changed)
     {
         // The cluster may have been removed while this write waited.
         if (!_saved.ContainsKey(key))
@@ -98,20 +107,16 @@ internal sealed class LastKnownStateStore(AppDb db) : IClusterData
             return;
         }
 
-        var rows = context.Set<LastKnownStateEntity>();
-        if (outdated.Count > 0)
-        {
-            rows.Where(e => e.Cluster == key && outdated.Contains(e.Target)).ExecuteDelete();
-        }
-
-        rows.AddRange(
-            changed.Select(s => new LastKnownStateEntity
-            {
-                Cluster = key,
-                Target = s.Target,
-                Node = s.Node,
-                StartedAt = s.StartedAt,
-            })
+        connection.Execute(
+            "DELETE FROM last_known_states WHERE cluster = @key AND target IN (SELECT value FROM json_each(@targets))",
+            new { key, targets = SqlList.From(outdated) }
         );
+        foreach (var state in changed)
+        {
+            connection.Execute(
+                "INSERT INTO last_known_states (cluster, target, node, started_at) VALUES (@key, @Target, @Node, @StartedAt)",
+                new { key, state.Target, state.Node, state.StartedAt }
+            );
+        }
     }
 }

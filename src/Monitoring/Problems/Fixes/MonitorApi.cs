@@ -27,6 +27,7 @@ public sealed record MonitorStatus(bool Stopped, string? Error, IReadOnlyList<Mo
 /// <param name="Alerts">The number of active alerts.</param>
 /// <param name="Incidents">The number of open incidents.</param>
 /// <param name="LastEvaluatedAt">When nodes and guests were last evaluated, or null before the first evaluation.</param>
+/// <param name="Version">The version of the rules, for <c>If-Match</c>.</param>
 public sealed record MonitoredCluster(
     string Cluster,
     bool Demo,
@@ -36,7 +37,8 @@ public sealed record MonitoredCluster(
     bool? MayAct,
     int Alerts,
     int Incidents,
-    DateTimeOffset? LastEvaluatedAt
+    DateTimeOffset? LastEvaluatedAt,
+    long Version
 );
 
 /// <summary>
@@ -107,7 +109,7 @@ internal static partial class MonitorApi
     private static async Task<MonitorStatus> GetStatusAsync(
         LiveClusters clusters,
         MonitorStateRegistry monitorStates,
-        RemediationRuleStore rules,
+        Documents<StoredAutonomyRules> autonomy,
         WriteAccess rights,
         AlertStore alerts,
         IncidentStore incidents,
@@ -118,7 +120,8 @@ internal static partial class MonitorApi
         List<MonitoredCluster> results = [];
         foreach (var cluster in clusters.All)
         {
-            var autonomyRules = await rules.GetRulesAsync(cluster.Key, cancellationToken);
+            var stored = await autonomy.GetVersionedAsync(cluster.Key, cancellationToken);
+            var autonomyRules = stored.Value.Rules;
             var demo = cluster.Entry.IsDemo;
             results.Add(
                 new(
@@ -130,7 +133,8 @@ internal static partial class MonitorApi
                     await rights.HasPowerPrivilegeAsync(cluster, cancellationToken),
                     alerts.Active.Count(a => a.Cluster == cluster.Key),
                     incidents.Open.Count(i => i.Cluster == cluster.Key),
-                    monitorStates.GetLastEvaluatedAt(cluster)
+                    monitorStates.GetLastEvaluatedAt(cluster),
+                    stored.Version
                 )
             );
         }
@@ -140,6 +144,7 @@ internal static partial class MonitorApi
 
     private static async Task<Results<Ok<AutonomyRules>, ProblemHttpResult>> SetAutonomyAsync(
         AutonomyRequest request,
+        VersionHeaders versions,
         LiveClusters clusters,
         RemediationRuleStore rules,
         RunbookResolver runbookResolver,
@@ -196,6 +201,7 @@ internal static partial class MonitorApi
         };
         var updated = await rules.UpdateRulesAsync(
             cluster.Key,
+            versions.IfMatch,
             current =>
                 request switch
                 {
@@ -208,8 +214,13 @@ internal static partial class MonitorApi
                 + $"{((AutonomyLevel?)level)?.GetName() ?? "the cluster's setting"}.",
             cancellationToken
         );
+        if (updated.Failed)
+        {
+            return updated.Error.ToProblem();
+        }
+
         remediationEngine.RecheckAll();
-        return TypedResults.Ok(updated);
+        return TypedResults.Ok(versions.SendETag(updated.Value).Rules);
     }
 
     private static async Task<Results<Created<MaintenanceWindow>, ProblemHttpResult>> AddWindowAsync(

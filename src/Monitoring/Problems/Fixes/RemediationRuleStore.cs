@@ -5,13 +5,19 @@ using System.Text.Json.Serialization;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
-using Microsoft.EntityFrameworkCore;
-using DeletedAccounts = Jarvis.Safety.DeletedAccounts;
+using Jarvis.Safety;
 
 namespace Jarvis.Monitoring.Problems;
 
+internal sealed record StoredAutonomyRules(string Cluster, AutonomyRules Rules);
+
 /// <summary>Stores autonomy rules and maintenance windows. Each change is also posted as an event.</summary>
-internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvider time) : IClusterData, IAccountData
+internal sealed class RemediationRuleStore(
+    Documents<StoredAutonomyRules> autonomy,
+    Documents<MaintenanceWindow> windows,
+    EventLog events,
+    TimeProvider time
+)
 {
     [Limit("Maintenance windows that have not ended")]
     internal const int MaxWindows = 500;
@@ -21,94 +27,98 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
 
     /// <summary>Ended windows are kept for a while, so that users can look up why an alert was suppressed.</summary>
     private static readonly TimeSpan EndedWindowRetention = TimeSpan.FromDays(30);
-    private volatile IReadOnlyList<MaintenanceWindow> _cachedWindows = [];
 
-    string IClusterData.Description => "Settings for automatic fixes and runbooks, and maintenance windows";
+    public static DocumentKind<StoredAutonomyRules> AutonomyKind { get; } =
+        new("autonomy-rules", RemediationRuleJson.Default.StoredAutonomyRules)
+        {
+            Id = stored => stored.Cluster,
+            Default = cluster => new(cluster, new()),
+            IsEditable = true,
+            Cluster = stored => stored.Cluster,
+            ClusterLabel = "Settings for automatic fixes and runbooks",
+            IsDeletedOnAdd = true,
+        };
 
-    bool IClusterData.IsDeletedOnAdd => true;
+    /// <summary>The windows of a deleted account stay in effect.</summary>
+    public static DocumentKind<MaintenanceWindow> WindowKind { get; } =
+        new("maintenance-window", RemediationRuleJson.Default.MaintenanceWindow)
+        {
+            Id = window => window.Id,
+            Cluster = window => window.Cluster,
+            ClusterLabel = "Maintenance windows",
+            IsDeletedOnAdd = true,
+            WithoutAccount = (window, user) =>
+                window.By == user ? window with { By = DeletedAccounts.FormatName(user) } : window,
+        };
 
     /// <exception cref="DbException">The database cannot be read.</exception>
-    public Task<AutonomyRules> GetRulesAsync(string cluster, CancellationToken cancellationToken) =>
-        db.ReadAsync(context => ReadRules(context, cluster), cancellationToken);
+    public async Task<AutonomyRules> GetRulesAsync(string cluster, CancellationToken cancellationToken) =>
+        (await autonomy.GetAsync(cluster, cancellationToken)).Rules;
 
-    /// <summary>Updates the rules of a cluster atomically.</summary>
+    /// <summary>Updates the rules of a cluster atomically. It can be refused only if a form passes the version it loaded.</summary>
     /// <exception cref="DbException">The database cannot be written.</exception>
-    public async Task<AutonomyRules> UpdateRulesAsync(
+    public async Task<Result<Versioned<StoredAutonomyRules>, ApiError>> UpdateRulesAsync(
         string cluster,
+        long? version,
         Func<AutonomyRules, AutonomyRules> change,
         string user,
         string summary,
         CancellationToken cancellationToken
     )
     {
-        var updated = await db.WriteAsync(
-            context =>
-            {
-                var rules = change(ReadRules(context, cluster));
-                var json = JsonSerializer.Serialize(rules, RemediationRuleJson.Default.AutonomyRules);
-                context.Upsert(new AutonomyRulesEntity { Cluster = cluster, Json = json });
-                return rules;
-            },
+        var saved = await autonomy.EditAsync(
+            cluster,
+            version,
+            stored => stored with { Rules = change(stored.Rules) },
             cancellationToken
         );
-        PostEvent(
-            "monitor.autonomy",
-            cluster,
-            null,
-            user,
-            summary,
-            JsonSerializer.SerializeToElement(updated, RemediationRuleJson.Default.AutonomyRules)
-        );
-        return updated;
+        if (!saved.Failed)
+        {
+            var rules = saved.Value.Value.Rules;
+            var data = JsonSerializer.SerializeToElement(rules, RemediationRuleJson.Default.AutonomyRules);
+            PostEvent("monitor.autonomy", cluster, null, user, summary, data);
+        }
+
+        return saved;
     }
 
     /// <summary>Returns the active, scheduled and recently ended windows, newest first.</summary>
     /// <exception cref="DbException">The database cannot be read.</exception>
-    public Task<IReadOnlyList<MaintenanceWindow>> GetWindowsAsync(CancellationToken cancellationToken) =>
-        db.ReadCachedAsync<IReadOnlyList<MaintenanceWindow>>(
-            static context =>
-                ReadWindows(context).OrderByDescending(w => w.From).ThenBy(w => w.Id, StringComparer.Ordinal).ToList(),
-            cancellationToken
-        );
+    public async Task<IReadOnlyList<MaintenanceWindow>> GetWindowsAsync(CancellationToken cancellationToken) =>
+        SortNewestFirst(await windows.ListAsync(cancellationToken));
 
-    /// <summary>Returns the windows, or the last known ones if the database cannot be read.</summary>
-    public async Task<IReadOnlyList<MaintenanceWindow>> GetWindowsOrCachedAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            return _cachedWindows = await GetWindowsAsync(cancellationToken);
-        }
-        catch (DbException)
-        {
-            return _cachedWindows;
-        }
-    }
+    /// <summary>Returns the windows, or none if the database has never been readable.</summary>
+    public IReadOnlyList<MaintenanceWindow> GetCachedWindows() => SortNewestFirst(windows.ListCached() ?? []);
 
     /// <summary>Adds a window. Returns null if too many have not ended, in total or of this user.</summary>
     /// <exception cref="DbException">The database cannot be written.</exception>
     public async Task<MaintenanceWindow?> AddWindowAsync(MaintenanceWindow window, CancellationToken cancellationToken)
     {
-        var added = await db.WriteAsync(
-            context =>
+        var added = await windows.Db.WriteAsync(
+            connection =>
             {
                 var now = time.GetUtcNow();
                 var cutoff = now - EndedWindowRetention;
-                context.Set<MaintenanceWindowEntity>().Where(e => e.Until < cutoff).ExecuteDelete();
-                var windows = ReadWindows(context).ToList();
-                var open = windows.FindAll(w => !(w.Until <= now));
+                var stored = windows.List(connection);
+                foreach (var expired in stored.Where(w => w.Until < cutoff))
+                {
+                    windows.Delete(connection, expired.Id);
+                }
+
+                stored.RemoveAll(w => w.Until < cutoff);
+                var open = stored.FindAll(w => !(w.Until <= now));
                 if (open.Count >= MaxWindows || open.Count(w => w.By == window.By) >= MaxWindowsPerUser)
                 {
                     return false;
                 }
 
                 // Ended windows make room, so that one user's history does not block the others.
-                if (windows.Count >= MaxWindows)
+                if (stored.Count >= MaxWindows)
                 {
-                    var oldestId = windows.Where(w => w.Until <= now).MinBy(w => w.Until)!.Id;
-                    context.Set<MaintenanceWindowEntity>().Where(e => e.Id == oldestId).ExecuteDelete();
+                    windows.Delete(connection, stored.Where(w => w.Until <= now).MinBy(w => w.Until)!.Id);
                 }
 
-                SaveWindow(context, window);
+                windows.Save(connection, window);
                 return true;
             },
             cancellationToken
@@ -146,18 +156,26 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
         CancellationToken cancellationToken
     )
     {
-        var now = time.GetUtcNow();
-        if (
-            (await GetWindowsAsync(cancellationToken)).FirstOrDefault(w => w.Id == id) is not { } window
-            || window.Until <= now
-        )
+        var ended = await windows.Db.WriteAsync(
+            connection =>
+            {
+                var now = time.GetUtcNow();
+                if (windows.Find(connection, id) is not { } window || window.Until <= now)
+                {
+                    return null;
+                }
+
+                // A window that has not started yet ends up with zero length.
+                var from = window.From < now ? window.From : now;
+                return windows.Save(connection, window with { Until = now, From = from }).Value;
+            },
+            cancellationToken
+        );
+        if (ended is null)
         {
             return null;
         }
 
-        // A window that has not started yet ends up with zero length.
-        var ended = window with { Until = now, From = window.From < now ? window.From : now };
-        await db.WriteAsync(context => SaveWindow(context, ended), cancellationToken);
         PostEvent(
             "monitor.window",
             ended.Cluster,
@@ -171,14 +189,14 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
 
     /// <summary>Replaces all windows with a watcher's copy. Posts no event.</summary>
     /// <exception cref="DbException">The database cannot be written.</exception>
-    public Task ReplaceWindowsAsync(IReadOnlyList<MaintenanceWindow> windows, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
+    public Task ReplaceWindowsAsync(IReadOnlyList<MaintenanceWindow> copies, CancellationToken cancellationToken) =>
+        windows.Db.WriteAsync(
+            connection =>
             {
-                context.Set<MaintenanceWindowEntity>().ExecuteDelete();
-                foreach (var window in windows)
+                windows.DeleteAll(connection, DocumentFilter.All);
+                foreach (var window in copies)
                 {
-                    SaveWindow(context, window);
+                    windows.Save(connection, window);
                 }
             },
             cancellationToken
@@ -186,43 +204,8 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
 
     public static string NewId() => RandomNumberGenerator.GetHexString(16, lowercase: true);
 
-    public void DeleteRows(AppDbContext context, string key)
-    {
-        context.Set<AutonomyRulesEntity>().Where(e => e.Cluster == key).ExecuteDelete();
-        var windowIds = ReadWindows(context).Where(w => w.Cluster == key).Select(w => w.Id).ToList();
-        context.Set<MaintenanceWindowEntity>().Where(e => windowIds.Contains(e.Id)).ExecuteDelete();
-    }
-
-    /// <summary>The windows of a deleted account stay in effect.</summary>
-    void IAccountData.DeleteRows(AppDbContext context, string userName)
-    {
-        foreach (var window in ReadWindows(context).Where(w => w.By == userName).ToList())
-        {
-            SaveWindow(context, window with { By = DeletedAccounts.FormatName(userName) });
-        }
-    }
-
-    private static IEnumerable<MaintenanceWindow> ReadWindows(AppDbContext context) =>
-        context
-            .Set<MaintenanceWindowEntity>()
-            .Select(e => e.Json)
-            .AsEnumerable()
-            .Select(json => JsonSerializer.Deserialize(json, RemediationRuleJson.Default.MaintenanceWindow)!);
-
-    private static AutonomyRules ReadRules(AppDbContext context, string cluster) =>
-        context.Find<AutonomyRulesEntity>(cluster) is { } row
-            ? JsonSerializer.Deserialize(row.Json, RemediationRuleJson.Default.AutonomyRules)!
-            : new();
-
-    private static void SaveWindow(AppDbContext context, MaintenanceWindow window) =>
-        context.Upsert(
-            new MaintenanceWindowEntity
-            {
-                Id = window.Id,
-                Until = window.Until,
-                Json = JsonSerializer.Serialize(window, RemediationRuleJson.Default.MaintenanceWindow),
-            }
-        );
+    private static List<MaintenanceWindow> SortNewestFirst(IEnumerable<MaintenanceWindow> unsorted) =>
+        [.. unsorted.OrderByDescending(w => w.From).ThenBy(w => w.Id, StringComparer.Ordinal)];
 
     private void PostEvent(
         string type,
@@ -248,6 +231,6 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
-[JsonSerializable(typeof(AutonomyRules))]
+[JsonSerializable(typeof(StoredAutonomyRules))]
 [JsonSerializable(typeof(MaintenanceWindow))]
 internal sealed partial class RemediationRuleJson : JsonSerializerContext;

@@ -29,7 +29,8 @@ internal sealed class WindowExpiryWorker(
         }
 
         var now = time.GetUtcNow();
-        var windows = (await rules.GetWindowsOrCachedAsync(cancellationToken))
+        var windows = rules
+            .GetCachedWindows()
             .Where(window => window.MarksOff && window.From <= now)
             .ToList();
         _lastSeenOff = _lastSeenOff.Where(entry => windows.Exists(window => window.Id == entry.Key)).ToDictionary();

@@ -193,6 +193,7 @@ internal static class RunbooksApi
         var userName = callerResolver.ResolveOperator(user)!.User;
         await rules.UpdateRulesAsync(
             liveCluster.Key,
+            version: null,
             current =>
                 current with
                 {
@@ -234,7 +235,7 @@ internal static class RunbooksApi
         var call = RunbookToolInvoker.CreateCall(preparedRunbook.Runbook, plan, preparedRunbook.Cluster);
         var preview = await invoker.PreviewAsync(call, callerResolver.ResolveOperator(user)!, "", cancellationToken);
         var shownPlan = ToolTitles.ReplaceToolName(preview.Plan);
-        call = call with { Description = plan.Describe(preview.Plan) };
+        call = call with { LiveDescription = plan.Describe(preview.Plan) };
         return TypedResults.Ok(
             new RunbookPlan(null, call, preview.Verdict.Name, preview.Verdict.Why, shownPlan, plan.Evidence)
         );

@@ -1,7 +1,11 @@
 namespace Jarvis.Monitoring.Problems;
 
 /// <summary>The definition of a service check.</summary>
-internal sealed record ServiceCheck(string Id, string Cluster, int Vmid, ServiceCheckSettings Settings);
+internal sealed record ServiceCheck(string Id, string Cluster, int Vmid, ServiceCheckSettings Settings)
+{
+    /// <summary>The names before its last renames, newest first. A runbook's trigger still finds the check by them.</summary>
+    public IReadOnlyList<string>? FormerNames { get; init; }
+}
 
 /// <summary>The results of a check since the server started or the check was edited.</summary>
 internal sealed record ServiceCheckState
@@ -74,6 +78,9 @@ internal sealed class TrackedCheck(ServiceCheck definition)
     public ServiceCheck Definition => definition;
 
     public ServiceCheckSettings Settings => definition.Settings;
+
+    /// <summary>The version of the stored definition.</summary>
+    public long Version { get; init; }
 
     public ServiceCheckState State { get; set; } = new();
 

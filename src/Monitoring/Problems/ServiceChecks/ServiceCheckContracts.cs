@@ -55,7 +55,8 @@ public sealed record ServiceCheckItem(
     DateTimeOffset? CheckedAt,
     double? DurationMs,
     DateTimeOffset? CertificateExpiresAt,
-    ServiceCheckSettings? Settings
+    ServiceCheckSettings? Settings,
+    long Version
 );
 
 public sealed record ServiceCheckList(IReadOnlyList<ServiceCheckItem> Items);
@@ -72,6 +73,7 @@ public sealed record ServiceCheckHistory(
 );
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(ServiceCheck))]
 [JsonSerializable(typeof(ServiceCheckHistory))]
 [JsonSerializable(typeof(ServiceCheckSettings))]
 internal sealed partial class ServiceChecksJson : JsonSerializerContext;

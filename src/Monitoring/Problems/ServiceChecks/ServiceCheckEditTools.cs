@@ -167,7 +167,7 @@ internal sealed class ServiceCheckEditTools(
         CancellationToken cancellationToken
     )
     {
-        await registry.DeleteAsync(other => other.Id == check.Id, cancellationToken);
+        await registry.DeleteAsync(check.Id, cancellationToken);
         run.Report(Verification.Verified($"{handle.Guest.DisplayName} no longer has the service check"));
         return $"Deleted the service check of {handle.Guest.DisplayName}.";
     }

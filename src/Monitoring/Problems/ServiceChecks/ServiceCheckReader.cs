@@ -61,7 +61,8 @@ internal sealed class ServiceCheckReader(ServiceCheckRegistry registry, LiveClus
             state.CheckedAt,
             status is ServiceCheckStatus.Passing ? state.Last?.DurationMs : null,
             state.CertificateExpiresAt,
-            includeSettings ? settings : null
+            includeSettings ? settings : null,
+            check.Version
         );
     }
 }

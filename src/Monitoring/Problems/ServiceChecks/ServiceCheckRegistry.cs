@@ -1,23 +1,39 @@
 using System.Collections.Immutable;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Monitoring.Problems;
 
-/// <summary>
-/// Holds all checks in memory, loaded on first use, and writes changes through to the store. It does not apply scopes.
-/// </summary>
-internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposable, IClusterData
+/// <summary>Saves checks, and keeps each with its latest results in memory. It does not apply scopes.</summary>
+internal sealed class ServiceCheckRegistry(Documents<ServiceCheck> documents) : IDisposable
 {
     [Limit("Service checks per guest")]
     internal const int MaxPerGuest = 20;
 
     [Limit("Service checks per cluster")]
     internal const int MaxPerCluster = 2_000;
-    private readonly SemaphoreSlim _lock = new(1, 1);
-    private volatile ImmutableDictionary<string, TrackedCheck>? _checks;
 
-    string IClusterData.Description => "Service checks and their history";
+    [Limit("Earlier names of a service check by which a runbook still finds it")]
+    private const int MaxFormerNames = 20;
+    private readonly SemaphoreSlim _lock = new(1, 1);
+    private volatile Snapshot? _snapshot;
+
+    /// <summary>A foreign key deletes the history with its check.</summary>
+    public static DocumentKind<ServiceCheck> Kind { get; } =
+        new("service-check", ServiceChecksJson.Default.ServiceCheck)
+        {
+            Id = check => check.Id,
+            IsEditable = true,
+            Validate = check =>
+                ServiceCheckValidator.GetError(check.Settings) is { } error
+                    ? ApiError.BadRequest("SERVICE_CHECK_INVALID", error)
+                    : null,
+            Cluster = check => check.Cluster,
+            ClusterLabel = "Service checks and their history",
+            Vmid = check => check.Vmid,
+            GuestLabel = check => $"Service check “{check.Settings.Name}”",
+        };
 
     public static ApiError NotFound { get; } =
         ApiError.NotFound("SERVICE_CHECK_UNKNOWN", "No service check has this ID.");
@@ -25,13 +41,33 @@ internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposabl
     public event Action? Saved;
 
     /// <summary>Whether the checks are loaded and there are none.</summary>
-    public bool IsEmpty => _checks is { Count: 0 };
+    public bool IsEmpty => _snapshot?.Checks.Count == 0;
 
     public void Dispose() => _lock.Dispose();
 
     /// <summary>Returns the checks by ID.</summary>
-    public async Task<ImmutableDictionary<string, TrackedCheck>> GetAllAsync(CancellationToken cancellationToken) =>
-        _checks ?? await WithLockAsync(checks => Task.FromResult(checks), cancellationToken);
+    public async Task<ImmutableDictionary<string, TrackedCheck>> GetAllAsync(CancellationToken cancellationToken)
+    {
+        var definitions = await documents.ListAsync(cancellationToken);
+        if (_snapshot is { } snapshot && ReferenceEquals(snapshot.Definitions, definitions))
+        {
+            return snapshot.Checks;
+        }
+
+        await _lock.WaitAsync(cancellationToken);
+        try
+        {
+            // These can be newer than the definitions. The next call then repeats this.
+            var stored = await documents.ListVersionedAsync(DocumentFilter.All, cancellationToken);
+            var checks = stored.ToImmutableDictionary(document => document.Value.Id, Track);
+            _snapshot = new(definitions, checks);
+            return checks;
+        }
+        finally
+        {
+            _lock.Release();
+        }
+    }
 
     /// <summary>Finds a guest's check by its name, in any case.</summary>
     public async Task<ServiceCheck?> FindAsync(
@@ -54,64 +90,83 @@ internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposabl
         ServiceCheckSettings settings,
         CancellationToken cancellationToken
     ) =>
-        WithLockAsync(
-            checks => SaveAsync(checks, new(Guid.NewGuid().ToString("N"), cluster, vmid, settings)),
+        SaveAsync(
+            connection =>
+                documents.Merge(
+                    connection,
+                    new ServiceCheck(Guid.NewGuid().ToString("N"), cluster, vmid, settings),
+                    version: null
+                ),
             cancellationToken
         );
 
+    /// <summary>Saves a form that has loaded the given version.</summary>
     public Task<Result<TrackedCheck, ApiError>> UpdateAsync(
         string id,
         ServiceCheckSettings settings,
+        long? version,
         CancellationToken cancellationToken
     ) =>
-        WithLockAsync(
-            checks =>
-                checks.TryGetValue(id, out var check)
-                    ? SaveAsync(checks, check.Definition with { Settings = settings })
-                    : Task.FromResult<Result<TrackedCheck, ApiError>>(NotFound),
+        SaveAsync(
+            connection =>
+                documents.Find(connection, id) is null
+                    ? NotFound
+                    : documents.Merge(connection, id, version, loaded => Edit(loaded, settings)),
             cancellationToken
         );
 
-    /// <summary>Deletes the matching checks with their history, and returns them.</summary>
-    public Task<List<ServiceCheck>> DeleteAsync(
-        Func<ServiceCheck, bool> matches,
+    /// <summary>Deletes a check with its history. Returns the check, or null if there is none.</summary>
+    public async Task<ServiceCheck?> DeleteAsync(string id, CancellationToken cancellationToken)
+    {
+        var check = await documents.FindAsync(id, cancellationToken);
+        return check is not null && await documents.DeleteAsync(id, cancellationToken) ? check : null;
+    }
+
+    private static ServiceCheck Edit(ServiceCheck check, ServiceCheckSettings settings)
+    {
+        if (check.Settings.Name.Equals(settings.Name, StringComparison.OrdinalIgnoreCase))
+        {
+            return check with { Settings = settings };
+        }
+
+        var formerNames = (check.FormerNames ?? [])
+            .Prepend(check.Settings.Name)
+            .Except([settings.Name], StringComparer.OrdinalIgnoreCase);
+        return check with { Settings = settings, FormerNames = [.. formerNames.Take(MaxFormerNames)] };
+    }
+
+    private async Task<Result<TrackedCheck, ApiError>> SaveAsync(
+        Func<SqliteConnection, Result<Versioned<ServiceCheck>, ApiError>> merge,
         CancellationToken cancellationToken
-    ) =>
-        WithLockAsync(
-            async checks =>
+    )
+    {
+        var saved = await documents.Db.WriteAsync<Result<Versioned<ServiceCheck>, ApiError>>(
+            connection =>
             {
-                var deleted = checks.Values.Select(c => c.Definition).Where(matches).ToList();
-                if (deleted.Count > 0)
+                var merged = merge(connection);
+                if (merged.Failed)
                 {
-                    var ids = deleted.ConvertAll(c => c.Id);
-                    await store.DeleteAsync(ids, CancellationToken.None);
-                    _checks = checks.RemoveRange(ids);
+                    return merged.Error;
                 }
 
-                return deleted;
+                var check = merged.Value.Value;
+                return CheckAgainstOthers(connection, check) is { } error ? error : documents.Save(connection, check);
             },
             cancellationToken
         );
-
-    public void DeleteRows(AppDbContext context, string key) => ServiceCheckStore.DeleteCluster(context, key);
-
-    public Task OnDeletedAsync(string key) => DeleteAsync(check => check.Cluster == key, CancellationToken.None);
-
-    private async Task<Result<TrackedCheck, ApiError>> SaveAsync(
-        ImmutableDictionary<string, TrackedCheck> checks,
-        ServiceCheck check
-    )
-    {
-        if (ServiceCheckValidator.GetError(check.Settings) is { } error)
+        if (saved.Failed)
         {
-            return ApiError.BadRequest("SERVICE_CHECK_INVALID", error);
+            return saved.Error;
         }
 
-        var inCluster = checks
-            .Values.Select(c => c.Definition)
-            .Where(c => c.Cluster == check.Cluster && c.Id != check.Id)
-            .ToList();
-        var onGuest = inCluster.FindAll(c => c.Vmid == check.Vmid);
+        var checks = await GetAllAsync(CancellationToken.None);
+        Saved?.Invoke();
+        return checks.TryGetValue(saved.Value.Value.Id, out var tracked) ? tracked : NotFound;
+    }
+
+    private ApiError? CheckAgainstOthers(SqliteConnection connection, ServiceCheck check)
+    {
+        var onGuest = documents.List(connection, new(check.Cluster, check.Vmid)).FindAll(c => c.Id != check.Id);
         if (onGuest.Exists(c => c.Settings.Name.Equals(check.Settings.Name, StringComparison.OrdinalIgnoreCase)))
         {
             return ApiError.Conflict(
@@ -120,47 +175,38 @@ internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposabl
             );
         }
 
-        if (onGuest.Count >= MaxPerGuest || inCluster.Count >= MaxPerCluster)
-        {
-            return ApiError.Conflict(
+        var countInCluster = documents.ListIds(connection, new(check.Cluster)).Count(id => id != check.Id);
+        return onGuest.Count >= MaxPerGuest || countInCluster >= MaxPerCluster
+            ? ApiError.Conflict(
                 "SERVICE_CHECK_LIMIT",
                 $"A guest can have {MaxPerGuest} service checks, and a cluster {MaxPerCluster}. Delete one first."
-            );
+            )
+            : null;
+    }
+
+    private TrackedCheck Track(Versioned<ServiceCheck> document)
+    {
+        var (check, version) = document;
+        var previous = _snapshot?.Checks.GetValueOrDefault(check.Id);
+        if (previous?.Version == version)
+        {
+            return previous;
         }
 
-        await store.SaveAsync(check, CancellationToken.None);
-        var tracked = new TrackedCheck(check);
+        var tracked = new TrackedCheck(check) { Version = version };
+
         // A new name does not invalidate the results.
-        if (
-            checks.TryGetValue(check.Id, out var previous)
-            && previous.Settings with { Name = check.Settings.Name } == check.Settings
-        )
+        if (previous is not null && previous.Settings with { Name = check.Settings.Name } == check.Settings)
         {
             tracked.State = previous.State;
         }
 
-        _checks = checks.SetItem(check.Id, tracked);
-        Saved?.Invoke();
         return tracked;
     }
 
-    private async Task<T> WithLockAsync<T>(
-        Func<ImmutableDictionary<string, TrackedCheck>, Task<T>> action,
-        CancellationToken cancellationToken
-    )
-    {
-        await _lock.WaitAsync(cancellationToken);
-        try
-        {
-            _checks ??= (await store.ReadAllAsync(cancellationToken)).ToImmutableDictionary(
-                check => check.Id,
-                check => new TrackedCheck(check)
-            );
-            return await action(_checks);
-        }
-        finally
-        {
-            _lock.Release();
-        }
-    }
+    /// <summary>The checks that were created from one list of definitions, which is the same instance until a change.</summary>
+    private sealed record Snapshot(
+        IReadOnlyList<ServiceCheck> Definitions,
+        ImmutableDictionary<string, TrackedCheck> Checks
+    );
 }

@@ -159,6 +159,7 @@ internal static class ServiceChecksApi
     private static async Task<Results<Ok<ServiceCheckItem>, ProblemHttpResult>> UpdateAsync(
         string id,
         ServiceCheckSettings settings,
+        VersionHeaders versions,
         ServiceCheckRegistry registry,
         ServiceCheckReader reader,
         LiveClusters clusters,
@@ -173,13 +174,14 @@ internal static class ServiceChecksApi
             return SignInRequired.ToProblem();
         }
 
-        var updated = await registry.UpdateAsync(id, settings, cancellationToken);
+        var updated = await registry.UpdateAsync(id, settings, versions.IfMatch, cancellationToken);
         if (updated.Value is not { } check)
         {
             return updated.Error!.ToProblem();
         }
 
         PostEvent(events, clusters, check.Definition, caller.User, "changed");
+        versions.SendETag(check.Version);
         return TypedResults.Ok(reader.Describe(check, includeSettings: true));
     }
 
@@ -198,7 +200,7 @@ internal static class ServiceChecksApi
             return SignInRequired.ToProblem();
         }
 
-        if (await registry.DeleteAsync(check => check.Id == id, cancellationToken) is not [var deleted])
+        if (await registry.DeleteAsync(id, cancellationToken) is not { } deleted)
         {
             return ServiceCheckRegistry.NotFound.ToProblem();
         }

@@ -7,9 +7,7 @@ internal static class ServiceChecksSetup
     public static void AddServiceChecks(this IHostApplicationBuilder builder)
     {
         builder
-            .Services.AddSingleton<ServiceCheckStore>()
-            .AddSingleton<ServiceCheckHistoryStore>()
-            .AddClusterData<ServiceCheckRegistry>()
+            .Services.AddSingleton<ServiceCheckHistoryStore>()
             .AddSingleton<ServiceCheckReader>()
             .AddSingleton<ServiceProber>()
             .AddSingleton<IGuestProbeShell, GuestProbeShell>()

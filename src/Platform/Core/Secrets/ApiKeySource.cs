@@ -19,9 +19,6 @@ internal sealed partial class ApiKeySource(
         .. Enumerable.Range('!', '~' - '!' + 1).Select(c => (char)c),
     ]);
 
-    /// <summary>Reads the key file. The key of a model that was added in the dashboard is encrypted.</summary>
-    public Func<string, string> ReadFile { get; init; } = TextFile.Read;
-
     /// <summary>Describes where the key is stored, for error messages.</summary>
     public string Location =>
         location
@@ -94,7 +91,7 @@ internal sealed partial class ApiKeySource(
     {
         if (file.Length > 0)
         {
-            return ReadFile(file);
+            return TextFile.Read(file);
         }
 
         return variable.Length > 0 ? environment(variable) ?? "" : "";

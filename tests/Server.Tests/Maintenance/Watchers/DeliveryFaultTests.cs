@@ -1,4 +1,5 @@
 using Jarvis.Integrations.Notifications;
+using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Maintenance.Watchers.WatcherRig;
@@ -20,7 +21,15 @@ public sealed class DeliveryFaultTests
         var services = rig.Main.Server.Services;
         var channel = Assert.Single(await services.GetRequiredService<ChannelStore>().ReadAsync(Cancellation));
 
-        services.GetRequiredService<ChannelSecrets>().Remove($"{channel.Id}");
+        var documents = services.GetRequiredService<Documents<ChannelSettings>>();
+        await documents.Db.WriteAsync(
+            connection =>
+            {
+                connection.Run("UPDATE secrets SET value = '' WHERE kind = $0", documents.Kind.Name);
+                documents.Save(connection, channel.Connection.Settings, forceNewVersion: true);
+            },
+            Cancellation
+        );
         await rig.FaultAsync("guest-crash", "102");
         await rig.WaitUntilAsync(() => rig.About(Db).Count > 0 && rig.About(Down).Count > 0, "the takeover");
 

@@ -2,6 +2,7 @@ using Jarvis.Integrations.Clusters;
 using Jarvis.Integrations.Notifications;
 using Jarvis.Maintenance.Watchers;
 using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using static Jarvis.Server.Tests.Maintenance.Watchers.WatcherRig;
@@ -254,14 +255,14 @@ public sealed class TakeoverTests
     {
         await using var rig = await StartAsync();
         var channel = Assert.Single(await rig.Watcher.GetRequiredService<ChannelStore>().ReadAsync(Cancellation));
-        var secrets = rig.Watcher.GetRequiredService<ChannelSecrets>();
-        Assert.True(secrets.Exists($"{channel.Id}"));
+        Assert.NotEmpty(channel.GetSecrets());
 
         var id = (await rig.SendAsync(HttpMethod.Get, "/api/watchers"))[0].GetProperty("id").GetString();
         await rig.SendAsync(HttpMethod.Delete, $"/api/watchers/{id}");
         await rig.WaitUntilAsync(() => rig.Watcher.GetRequiredService<CheckInWorker>().IsRevoked, "the revocation");
 
-        Assert.False(secrets.Exists($"{channel.Id}"));
+        var db = rig.Watcher.GetRequiredService<AppDb>();
+        Assert.Empty(await db.ReadAsync(connection => SecretRows.List(connection, ChannelStore.Kind.Document.Name), Cancellation));
         Assert.Null(rig.Watcher.GetRequiredService<WatcherFiles>().ReadPairing());
         Assert.DoesNotContain(rig.Messages, message => message.IsFromWatcher);
     }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Jarvis.Integrations.LanguageModels;
+using Jarvis.Platform.Connections;
 using Jarvis.Server.Evaluation;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Server.Cli;
@@ -140,10 +141,10 @@ public sealed class EvalCommandTests : IDisposable
                 MaxOutputTokens = 64,
                 InputPerMillion = 0.1m,
                 OutputPerMillion = 1_000,
-                HasKey = true,
             };
-            server.Services.GetRequiredService<ModelKeyFiles>().Write(model.Name, FakeLlm.Key);
-            await server.Services.GetRequiredService<ModelStore>().SaveAsync(model, Cancellation);
+            var store = server.Services.GetRequiredService<ConnectionStore<ModelSettings>>();
+            var secrets = new Dictionary<string, string> { [ModelConnection.KeyName] = FakeLlm.Key };
+            await store.Documents.Db.WriteAsync(connection => store.Save(connection, model, secrets), Cancellation);
         }
 
         var database = await File.ReadAllBytesAsync(Path.Combine(DataFolder, "jarvis.db"), Cancellation);

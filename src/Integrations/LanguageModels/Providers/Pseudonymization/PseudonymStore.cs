@@ -3,11 +3,14 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
+using Dapper;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Integrations.LanguageModels;
+
+internal sealed record PseudonymRow(string Name, string Alias);
 
 /// <summary>
 /// Stores the aliases for names and addresses that a provider must not see. Aliases are persistent, so a conversation
@@ -49,7 +52,7 @@ internal sealed partial class PseudonymStore(
         for (var first = true; entries.Any(n => !known.Contains(n.Item2)); first = false)
         {
             await db.WriteAsync(
-                context => Add(context, entries, evictAddresses: first && known.Count > MaxEntries),
+                connection => Add(connection, entries, evictAddresses: first && known.Count > MaxEntries),
                 cancellationToken
             );
             _cache = known = await db.ReadAsync(Read, cancellationToken);
@@ -58,20 +61,21 @@ internal sealed partial class PseudonymStore(
         return known;
     }
 
-    private static void Add(AppDbContext context, IEnumerable<(string Kind, string Name)> entries, bool evictAddresses)
+    private static void Add(SqliteConnection connection, IEnumerable<(string Kind, string Name)> entries, bool evictAddresses)
     {
-        var pseudonyms = context.Set<PseudonymEntity>();
         if (evictAddresses)
         {
             // Evict only addresses and apps: many of them come and go, while other names are few.
-            pseudonyms
-                .Where(e => EF.Functions.Like(e.Alias, "address-%") || EF.Functions.Like(e.Alias, "app-%"))
-                .OrderBy(e => e.Id)
-                .Take(MaxEntries / 2)
-                .ExecuteDelete();
+            connection.Execute(
+                """
+                DELETE FROM pseudonyms WHERE id IN
+                    (SELECT id FROM pseudonyms WHERE alias LIKE 'address-%' OR alias LIKE 'app-%' ORDER BY id LIMIT @count)
+                """,
+                new { count = MaxEntries / 2 }
+            );
         }
 
-        var stored = pseudonyms.ToList();
+        var stored = ListRows(connection);
         var names = stored.Select(e => e.Name).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var aliases = stored.Select(e => e.Alias).ToHashSet(StringComparer.Ordinal);
         foreach (var (kind, name) in entries.Where(entry => names.Add(entry.Name)))
@@ -80,17 +84,18 @@ internal sealed partial class PseudonymStore(
                 $"{kind}-{RandomNumberGenerator.GetString(Pseudonymizer.CodeAlphabet, Pseudonymizer.CodeLength)}";
             if (aliases.Add(alias))
             {
-                pseudonyms.Add(new() { Name = name, Alias = alias });
+                connection.Execute("INSERT INTO pseudonyms (name, alias) VALUES (@name, @alias)", new { name, alias });
             }
         }
-
-        context.SaveChanges();
     }
 
-    private static Pseudonymizer Read(AppDbContext context)
+    private static List<PseudonymRow> ListRows(SqliteConnection connection) =>
+        connection.Query<PseudonymRow>("SELECT name, alias FROM pseudonyms ORDER BY id").ToList();
+
+    private static Pseudonymizer Read(SqliteConnection connection)
     {
         var aliases = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
-        foreach (var row in context.Set<PseudonymEntity>())
+        foreach (var row in ListRows(connection))
         {
             aliases[row.Name] = row.Alias;
         }

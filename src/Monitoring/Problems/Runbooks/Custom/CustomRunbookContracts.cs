@@ -47,7 +47,8 @@ public sealed record CustomRunbookView(
     IReadOnlyList<CustomRunbookStep> Steps,
     IReadOnlyList<RunbookError> Errors,
     string UpdatedBy,
-    DateTimeOffset UpdatedAt
+    DateTimeOffset UpdatedAt,
+    long Version
 )
 {
     /// <summary>Likely mistakes that do not stop the runbook from running, such as a tag that no guest has.</summary>

@@ -1,16 +1,22 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using Jarvis.Integrations.Clusters;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
 
 namespace Jarvis.Monitoring.Problems;
 
 /// <summary>A stored runbook. It has errors instead of a runbook if it names a tool that no longer exists.</summary>
-internal sealed record LoadedRunbook(StoredRunbook Stored, CustomRunbook? Runbook, IReadOnlyList<RunbookError> Errors);
+internal sealed record LoadedRunbook(
+    StoredRunbook Stored,
+    long Version,
+    CustomRunbook? Runbook,
+    IReadOnlyList<RunbookError> Errors
+);
 
 /// <summary>Holds the parsed custom runbooks. They are read from the database when they are first needed.</summary>
 internal sealed class CustomRunbookRegistry(
-    CustomRunbookStore store,
+    Documents<StoredRunbook> documents,
     RemediationRuleStore rules,
     LiveClusters clusters,
     ServiceCheckRegistry serviceChecks,
@@ -89,12 +95,20 @@ internal sealed class CustomRunbookRegistry(
         new(definition, savedAt, kernel.Invoker.Catalogue);
 
     private async Task<IReadOnlyList<LoadedRunbook>> ReadAsync(CancellationToken cancellationToken) =>
-        (await store.ListAsync(cancellationToken)).ConvertAll(stored =>
-        {
-            // The policy can change, so its limit is checked again when a run starts.
-            var (definition, errors) = CreateParser(RunbookSchema.MaxSteps).Parse(stored.Yaml);
-            return new LoadedRunbook(stored, definition is null ? null : Create(definition, stored.UpdatedAt), errors);
-        });
+        [
+            .. (await documents.ListVersionedAsync(DocumentFilter.All, cancellationToken))
+                .OrderBy(document => document.Value.Name, StringComparer.Ordinal)
+                .Select(Load),
+        ];
+
+    private LoadedRunbook Load(Versioned<StoredRunbook> document)
+    {
+        var (stored, version) = document;
+
+        // The policy can change, so its limit is checked again when a run starts.
+        var (definition, errors) = CreateParser(RunbookSchema.MaxSteps).Parse(stored.Yaml);
+        return new(stored, version, definition is null ? null : Create(definition, stored.UpdatedAt), errors);
+    }
 
     private RunbookParser CreateParser(int writesPerIncident) =>
         new(kernel.Invoker.Catalogue, [.. builtInRunbooks.Select(runbook => runbook.Name)], writesPerIncident);

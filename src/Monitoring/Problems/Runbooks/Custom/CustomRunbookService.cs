@@ -8,7 +8,7 @@ namespace Jarvis.Monitoring.Problems;
 /// <summary>Saves and deletes custom runbooks. No tool calls it, so models and API keys cannot change a runbook.</summary>
 internal sealed class CustomRunbookService(
     CustomRunbookRegistry registry,
-    CustomRunbookStore store,
+    Documents<StoredRunbook> documents,
     RemediationRuleStore rules,
     RemediationEngine remediationEngine,
     IncidentStore incidents,
@@ -27,11 +27,13 @@ internal sealed class CustomRunbookService(
 
     /// <param name="existingName">The runbook to replace, or null to create one.</param>
     /// <param name="yaml">The runbook's text.</param>
+    /// <param name="version">The version that the editor has loaded, if known.</param>
     /// <param name="user">The administrator who saves it.</param>
     /// <param name="cancellationToken">Cancels the request before it is stored.</param>
     public async Task<Result<LoadedRunbook, ApiError>> SaveAsync(
         string? existingName,
         string yaml,
+        long? version,
         string user,
         CancellationToken cancellationToken
     )
@@ -66,14 +68,28 @@ internal sealed class CustomRunbookService(
                 return refusal;
             }
 
-            // Saving stops a run in progress, which the same text should not do.
-            if (Find(name) is { } unchanged && unchanged.Stored.Yaml == yaml)
+            var current = Find(name);
+            if (current is not null)
             {
-                return unchanged;
+                var merged = await documents.Db.ReadAsync(
+                    connection => documents.Merge(connection, name, version, loaded => loaded with { Yaml = yaml }),
+                    cancellationToken
+                );
+                if (merged.Failed)
+                {
+                    return merged.Error;
+                }
+
+                // Saving stops a run in progress, which an unchanged text should not do.
+                if (merged.Value.Value.Yaml == current.Stored.Yaml)
+                {
+                    return current;
+                }
             }
 
+            // The lock excludes every other write of a runbook.
             var stored = new StoredRunbook(name, yaml, user, time.GetUtcNow());
-            await store.SaveAsync(stored, cancellationToken);
+            await documents.SaveAsync(stored, cancellationToken);
             await PublishAsync(stored, user, existingName is null ? "created" : "changed");
             return Find(name)!;
         }
@@ -94,7 +110,7 @@ internal sealed class CustomRunbookService(
                 return UnknownRunbook(name);
             }
 
-            await store.DeleteAsync(name, cancellationToken);
+            await documents.DeleteAsync(name, cancellationToken);
             await PublishAsync(runbook.Stored, user, "deleted");
             await DeleteSettingsAsync(name, user);
             return null;
@@ -156,6 +172,7 @@ internal sealed class CustomRunbookService(
             {
                 await rules.UpdateRulesAsync(
                     cluster.Key,
+                    version: null,
                     current =>
                         current with
                         {

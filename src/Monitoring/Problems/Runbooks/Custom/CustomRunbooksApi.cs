@@ -84,7 +84,7 @@ internal static class CustomRunbooksApi
     )
     {
         var userName = callerResolver.ResolveOperator(user)!.User;
-        var result = await service.SaveAsync(null, request.Yaml, userName, cancellationToken);
+        var result = await service.SaveAsync(null, request.Yaml, version: null, userName, cancellationToken);
         return result.Value is { } saved
             ? TypedResults.Created(
                 $"/api/custom-runbooks/{saved.Stored.Name}",
@@ -96,6 +96,7 @@ internal static class CustomRunbooksApi
     private static async Task<Results<Ok<CustomRunbookView>, ProblemHttpResult>> UpdateAsync(
         string name,
         CustomRunbookRequest request,
+        VersionHeaders versions,
         CustomRunbookService service,
         CustomRunbookRegistry registry,
         ClaimsPrincipal user,
@@ -104,10 +105,14 @@ internal static class CustomRunbooksApi
     )
     {
         var userName = callerResolver.ResolveOperator(user)!.User;
-        var result = await service.SaveAsync(name, request.Yaml, userName, cancellationToken);
-        return result.Value is { } saved
-            ? TypedResults.Ok(await ToViewAsync(saved, registry, cancellationToken))
-            : result.Error!.ToProblem();
+        var saved = await service.SaveAsync(name, request.Yaml, versions.IfMatch, userName, cancellationToken);
+        if (saved.Failed)
+        {
+            return saved.Error.ToProblem();
+        }
+
+        versions.SendETag(saved.Value.Version);
+        return TypedResults.Ok(await ToViewAsync(saved.Value, registry, cancellationToken));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(
@@ -150,7 +155,8 @@ internal static class CustomRunbooksApi
             CustomRunbookStep.ListSteps(loaded.Runbook),
             loaded.Errors,
             loaded.Stored.UpdatedBy,
-            loaded.Stored.UpdatedAt
+            loaded.Stored.UpdatedAt,
+            loaded.Version
         )
         {
             Warnings = parsed is null ? null : [.. parsed.Errors, .. parsed.Warnings],

@@ -1,3 +1,5 @@
+using Jarvis.Platform.Core;
+
 namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Registers the services for user-written runbooks.</summary>
@@ -5,7 +7,7 @@ internal static class CustomRunbooksSetup
 {
     public static IServiceCollection AddCustomRunbooks(this IServiceCollection services) =>
         services
-            .AddSingleton<CustomRunbookStore>()
+            .AddDocuments(StoredRunbook.Kind)
             .AddSingleton<CustomRunbookRegistry>()
             .AddSingleton<CustomRunbookService>()
             .AddSingleton<RunbookPreviewService>()

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Microsoft.Extensions.DependencyInjection;
@@ -87,6 +88,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
             StringComparison.Ordinal
         );
         Assert.Empty(FindFilesContaining(data, WrongKey));
+        Assert.Empty(ListKeys(server));
         await SendAsync(server, HttpMethod.Post, "/api/models", 200, claude with { skipTest = true }, admin);
         Assert.Contains(
             "Settings → Models",
@@ -106,7 +108,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
     }
 
     [Fact]
-    public async Task A_key_is_stored_only_in_its_own_file_and_deleted_with_its_model()
+    public async Task A_key_is_stored_only_encrypted_and_deleted_with_its_model()
     {
         await using var llm = await FakeLlm.StartAsync();
         using var data = new TestFolder();
@@ -140,7 +142,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
             },
             admin
         );
-        Assert.Contains("Enter the key again", moved.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Contains("Enter the API key of the model Qwen 2.5 again", moved.GetProperty("detail").GetString(), StringComparison.Ordinal);
         outputs.Add(
             $"{await SendAsync(server, HttpMethod.Put, "/api/models/Qwen 2.5", 200, qwen with { key = null }, admin)}"
         );
@@ -152,16 +154,11 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
         outputs.AddRange(server.Log.All);
 
         Assert.DoesNotContain(outputs, t => t.Contains(FakeLlm.Key, StringComparison.Ordinal));
-        var file = Assert.Single(FindFilesContaining(data, FakeLlm.Key));
-        Assert.Equal(data.File("data/models/Qwen 2.5.key"), file);
-        Assert.DoesNotContain(FakeLlm.Key, await File.ReadAllTextAsync(file, Cancellation), StringComparison.Ordinal);
-        if (!OperatingSystem.IsWindows())
-        {
-            Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
-        }
+        Assert.Empty(FindFilesContaining(data, FakeLlm.Key));
+        Assert.Equal([FakeLlm.Key], ListKeys(server));
 
         await SendAsync<object>(server, HttpMethod.Delete, "/api/models/qwen 2.5", 200, null, admin);
-        Assert.Empty(FindFilesContaining(data, FakeLlm.Key));
+        Assert.Empty(ListKeys(server));
         var events = server.Services.GetRequiredService<EventLog>();
         await events.AppendAsync(
             new()
@@ -179,6 +176,30 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
         );
     }
 
+    [Fact]
+    public async Task An_empty_key_removes_the_stored_one()
+    {
+        await using var llm = await FakeLlm.StartAsync();
+        using var data = new TestFolder();
+        await using var server = await StartAsync(llm, data);
+        var admin = (await server.SignInAsync()).Access;
+        var qwen = new
+        {
+            kind = "openAi",
+            name = "Qwen",
+            address = $"{new Uri(llm.Address, "/v1")}",
+            model = "qwen2.5",
+            key = FakeLlm.Key,
+            skipTest = true,
+        };
+        await SendAsync(server, HttpMethod.Post, "/api/models", 200, qwen, admin);
+
+        var saved = await SendAsync(server, HttpMethod.Put, "/api/models/Qwen", 200, qwen with { key = "" }, admin);
+
+        Assert.False(saved.GetProperty("models")[0].GetProperty("hasKey").GetBoolean());
+        Assert.Empty(ListKeys(server));
+    }
+
     [Theory]
     [InlineData("""{"kind":"claude","model":"claude-sonnet-5-5"}""", "Claude needs an API key")]
     [InlineData("""{"kind":"claude","provider":"ollama","model":"m","key":"sk-1"}""", "must be one of anthropic")]
@@ -187,7 +208,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
         """{"kind":"openAi","provider":"gemini","address":"http://127.0.0.1:1","model":"m"}""",
         "Gemini needs an API key"
     )]
-    [InlineData("""{"kind":"claude","model":"claude-sonnet-5-5","key":"two words"}""", "a single line without spaces")]
+    [InlineData("""{"kind":"claude","model":"claude-sonnet-5-5","key":"two words"}""", "found white space inside the key")]
     [InlineData("""{"kind":"openAi","model":"m","address":"http://127.0.0.1:1/v1"}""", "Enter a name")]
     [InlineData(
         """{"kind":"openAi","name":"../up","model":"m","address":"http://127.0.0.1:1/v1"}""",
@@ -360,6 +381,13 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
         using var answer = await server.SendAsync(HttpMethod.Get, path, access);
         return await answer.Content.ReadAsStringAsync(Cancellation);
     }
+
+    /// <summary>Returns the decrypted keys in the database.</summary>
+    private static List<string> ListKeys(TestServer server) =>
+        server
+            .Services.GetRequiredService<AppDb>()
+            .Read(connection => SecretRows.List(connection, ModelConnection.Kind.Document.Name))
+            .ConvertAll(row => server.Services.GetRequiredService<SecretProtector>().Unprotect(row.Purpose, row.Value));
 
     /// <summary>Returns the files in the data folder that contain the text.</summary>
     private static List<string> FindFilesContaining(TestFolder data, string text) =>

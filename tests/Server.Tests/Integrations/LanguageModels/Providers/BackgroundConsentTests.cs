@@ -1,7 +1,8 @@
 using Jarvis.Assistant.Investigation;
 using Jarvis.Integrations.LanguageModels;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Assistant.Chat;
-using Microsoft.EntityFrameworkCore;
+using Jarvis.Server.Tests.Compatibility.Data;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Integrations.LanguageModels;
@@ -45,21 +46,24 @@ public sealed class BackgroundConsentTests
     [Fact]
     public async Task A_model_that_an_earlier_release_stored_gets_the_defaults_and_keeps_a_later_choice()
     {
-        await using var rig = await ProviderRig.StartAsync();
-        await rig.Db.WriteAsync(
-            context =>
-                context.Database.ExecuteSqlRaw(
-                    """
-                    INSERT INTO models (name, kind, address, model, context_tokens, output_tokens, calls_tools, has_key, hide_names, added_at)
-                    VALUES ('Old', 'OpenAi', 'https://models.example/v1', 'm', 8192, 1024, 1, 0, 0, 0)
-                    """
-                ),
-            Cancellation
-        );
-        var store = rig.Services.GetRequiredService<ModelStore>();
+        using var folder = new TestFolder();
+        new ReleasedData("42d17ce2").ExtractDataFolder(folder.File("data"));
+        using (var released = new SqliteFile(folder.File("data/jarvis.db"), TimeProvider.System).OpenWriter())
+        {
+            released.Run(
+                """
+                DELETE FROM models;
+                INSERT INTO models (name, kind, address, model, context_tokens, output_tokens, calls_tools, has_key, hide_names, added_at)
+                VALUES ('Old', 'OpenAi', 'https://models.example/v1', 'm', 8192, 1024, 1, 0, 0, 0)
+                """
+            );
+        }
+
+        await using var rig = await ProviderRig.StartAsync(("Data:Folder", folder.File("data")));
+        var store = rig.Services.GetRequiredService<Documents<ModelSettings>>();
         Assert.Equal((false, true), await ReadAsync());
 
-        var stored = Assert.Single(await store.ReadAsync(Cancellation));
+        var stored = Assert.Single(await store.ListAsync(Cancellation));
         await store.SaveAsync(stored with { AllowBackground = true, HideNames = false }, Cancellation);
 
         Assert.Equal((true, false), await ReadAsync());

@@ -526,7 +526,7 @@ public sealed class OutboxTests
     }
 
     [Fact]
-    public async Task Secrets_are_stored_in_owner_only_files_and_are_not_reused_for_a_new_address()
+    public async Task Secrets_are_stored_encrypted_and_are_not_reused_for_a_new_address()
     {
         await using var hook = await FakeWebhookServer.StartAsync();
         using var data = new TestFolder();
@@ -539,9 +539,8 @@ public sealed class OutboxTests
             StringComparison.Ordinal
         );
         Assert.DoesNotContain(TestFolder.Read(data.Path), f => f.Bytes.AsSpan().IndexOf("app-secret-token"u8) >= 0);
-        var file = data.File($"notifications/{id}.secret");
-        Assert.Contains("app-secret-token", new SecretProtector(data.Path).ReadText(file), StringComparison.Ordinal);
-        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
+        var stored = Assert.Single(ListSecrets());
+        Assert.Equal("app-secret-token", new SecretProtector(data.Path).Unprotect(stored.Purpose, stored.Value));
         var moved = await rig.SendAsync(
             HttpMethod.Put,
             $"/channels/{id}",
@@ -553,7 +552,7 @@ public sealed class OutboxTests
             },
             HttpStatusCode.BadRequest
         );
-        Assert.Contains("Enter them again", moved.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Contains("Enter the application token of the notification channel Gotify again", moved.GetProperty("detail").GetString(), StringComparison.Ordinal);
         await rig.SendAsync(
             HttpMethod.Put,
             $"/channels/{id}",
@@ -567,7 +566,12 @@ public sealed class OutboxTests
         await rig.SendAsync(HttpMethod.Post, $"/channels/{id}/test");
         Assert.Equal("app-secret-token", $"{hook.Requests[0].Headers["X-Gotify-Key"]}");
         await rig.SendAsync(HttpMethod.Delete, $"/channels/{id}");
-        Assert.False(File.Exists(file));
+        Assert.Empty(ListSecrets());
+
+        List<SecretRow> ListSecrets() =>
+            rig
+                .Server.Services.GetRequiredService<AppDb>()
+                .Read(connection => SecretRows.List(connection, ChannelStore.Kind.Document.Name));
     }
 
     private static bool IsDigest(WebhookRequest request) => $"{request.Body?["kind"]}" == "digest";

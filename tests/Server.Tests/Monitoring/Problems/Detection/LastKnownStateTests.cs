@@ -1,3 +1,4 @@
+using Dapper;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
@@ -65,15 +66,7 @@ public sealed class LastKnownStateTests
 
         // A row that is deleted behind the store's back stays away, because nothing has changed.
         await db.WriteAsync(
-            context =>
-                context.Remove(
-                    new LastKnownStateEntity
-                    {
-                        Cluster = "extra",
-                        Target = "guest/100",
-                        Node = "pve1",
-                    }
-                ),
+            connection => connection.Run("DELETE FROM last_known_states WHERE cluster = 'extra' AND target = 'guest/100'"),
             RemediationRig.Cancellation
         );
         await rig.AdvanceAsync(TimeSpan.FromMinutes(1), 2);
@@ -85,14 +78,13 @@ public sealed class LastKnownStateTests
 
         Task<string> ReadTargetsAsync(string cluster) =>
             db.ReadAsync(
-                context =>
+                connection =>
                     string.Join(
                         ' ',
-                        context
-                            .Set<LastKnownStateEntity>()
-                            .Where(e => e.Cluster == cluster)
-                            .OrderBy(e => e.Target)
-                            .Select(e => e.Target)
+                        connection.Query<string>(
+                            "SELECT target FROM last_known_states WHERE cluster = @cluster ORDER BY target",
+                            new { cluster }
+                        )
                     ),
                 RemediationRig.Cancellation
             );

@@ -277,8 +277,8 @@ public sealed class ServiceCheckScenarioTests
         Assert.Equal((100, "Run 149."), (stored.Changes.Count, stored.Changes[0].Message));
 
         await rig.SendAsync(HttpMethod.Delete, "/api/clusters/extra", null, HttpStatusCode.NoContent);
-        var store = rig.Cluster.Server.Services.GetRequiredService<ServiceCheckStore>();
-        while ((await store.ReadAllAsync(Cancellation)).Count > 0)
+        var store = rig.Cluster.Server.Services.GetRequiredService<Documents<ServiceCheck>>();
+        while ((await store.ListAsync(Cancellation)).Count > 0)
         {
             await rig.AdvanceAsync(TimeSpan.FromSeconds(5));
         }

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Integrations.Notifications;
 using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Integrations.Notifications;
 using Jarvis.Server.Tests.Maintenance.Power;
@@ -113,7 +114,7 @@ public sealed class ReferenceTests
         await using var rig = await NotificationRig.StartAsync();
         await rig.AddWebhookChannelAsync(hook.Address);
         var stored = new NotificationSettings { Routes = [new() { Name = "Lab", Clusters = ["lba"] }] };
-        await rig.Server.Services.GetRequiredService<ChannelStore>().SaveAsync(stored, Cancellation);
+        await rig.Server.Services.GetRequiredService<Documents<NotificationSettings>>().SaveAsync(stored, Cancellation);
 
         await rig.SaveSettingsAsync(
             new { groupSeconds = 0, routes = new[] { new { name = "Lab", stored.Routes[0].Clusters } } }

@@ -48,7 +48,7 @@ public sealed class LostSecretTests
         await using var server = await TestServer.StartAsync(data: data);
 
         const string Prefix =
-            "These secrets are lost and must be entered again: the secret of the notification channel Hook";
+            "These secrets are lost and must be entered again: the address of the notification channel Hook";
         Assert.Equal($"{Prefix}, the client secret for single sign-on.", await ReadHealthAsync(server));
         Assert.False(
             (await SendAsync(server, HttpMethod.Get, "/api/oidc")).GetProperty("hasClientSecret").GetBoolean()
