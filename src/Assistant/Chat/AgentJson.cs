@@ -16,4 +16,5 @@ namespace Jarvis.Assistant.Chat;
 [JsonSerializable(typeof(IReadOnlyList<ChatToolLine>))]
 [JsonSerializable(typeof(IReadOnlyList<ChatSession>))]
 [JsonSerializable(typeof(IReadOnlyList<ChatLine>))]
+[JsonSerializable(typeof(StandingRequest))]
 internal sealed partial class AgentJson : JsonSerializerContext;

@@ -9,7 +9,7 @@ internal static class AssistantSetup
 {
     public static IHostApplicationBuilder AddAssistant(this IHostApplicationBuilder builder)
     {
-        builder.AddPersonalTable<ConversationEntity>();
+        builder.Services.AddPersonalTable("DELETE FROM chats WHERE person = @userName");
         builder
             .Services.AddSingleton<ConversationStore>()
             .AddSingleton<AgentLoop>()
@@ -62,7 +62,7 @@ internal static class AssistantSetup
             .AddHostedService(s => s.GetRequiredService<BackgroundActionService>())
             .AddWorker<InterruptedRequestReporter>();
         builder.Services.AddWorker<ConversationSummarizer>();
-        builder.Services.AddSingleton<ModelConfigService>().AddSingleton<ModelTester>();
+        builder.Services.AddSingleton<ModelConfigService>().AddSingleton<ModelEditor>().AddSingleton<ModelTester>();
         builder.Services.AddWorker<FileConsentCleanupWorker>();
         return builder.AddStandingRequests();
     }

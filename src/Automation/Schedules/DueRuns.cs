@@ -20,8 +20,8 @@ internal sealed record DueRuns(DateTimeOffset? RunAt, int Missed, DateTimeOffset
     /// the last run is not repeated, unless that run was missed.
     /// </summary>
     public static DateTimeOffset? FindEarlierRun(
-        ScheduleEntity schedule,
-        ScheduleRunEntity? lastRun,
+        StoredSchedule schedule,
+        ScheduleRunRow? lastRun,
         DateTimeOffset now
     )
     {
@@ -36,7 +36,7 @@ internal sealed record DueRuns(DateTimeOffset? RunAt, int Missed, DateTimeOffset
     }
 
     /// <summary>Whether the schedule has ended with a missed run, as a single run does if the clock jumps past it.</summary>
-    public static bool WasMissedForGood(ScheduleEntity schedule, ScheduleRunEntity? lastRun) =>
+    public static bool WasMissedForGood(StoredSchedule schedule, ScheduleRunRow? lastRun) =>
         schedule is { NextRunAt: null, Paused: false, PausedReason: null }
         && lastRun?.Status is ScheduleRunStatus.Missed;
 

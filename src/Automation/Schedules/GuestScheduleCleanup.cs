@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
@@ -44,7 +43,7 @@ internal sealed class GuestScheduleCleanup(ScheduleStore store, TargetResolver r
 
     public async Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken)
     {
-        foreach (var (schedule, approval, outcome) in await FindAsync(guest, cancellationToken))
+        foreach (var (schedule, outcome) in await FindAsync(guest, cancellationToken))
         {
             var description = ScheduleService.Describe(schedule);
             if (outcome is Outcome.Delete)
@@ -67,57 +66,69 @@ internal sealed class GuestScheduleCleanup(ScheduleStore store, TargetResolver r
                 continue;
             }
 
-            SelectionHistory.Remove(schedule, guest.Vmid);
-            schedule.Approval = JsonSerializer.Serialize(approval, ScheduleApprovalJson.Default.ScheduleApproval);
-            await store.SaveNarrowedAsync(schedule, cancellationToken);
+            await store.UpdateAsync(
+                schedule.Id,
+                stored => SelectionHistory.Remove(stored, guest.Vmid) with { Approval = RemoveGuest(stored.Approval, guest) },
+                cancellationToken
+            );
         }
     }
 
-    /// <summary>Returns the affected schedules, each with its approval as it is without the guest.</summary>
-    private async Task<List<(ScheduleEntity Schedule, ScheduleApproval Approval, Outcome Outcome)>> FindAsync(
+    private static Target GetTarget(GuestKey guest) =>
+        new(guest.Cluster, Kind.Guest, guest.Vmid.ToString(CultureInfo.InvariantCulture));
+
+    private static JsonArray? FindGuestList(JsonNode arguments) =>
+        (arguments["selector"]?["names"] ?? arguments["guests"]) as JsonArray;
+
+    private static ScheduleApproval RemoveGuest(ScheduleApproval approval, GuestKey guest)
+    {
+        var target = GetTarget(guest);
+        var arguments = JsonNode.Parse(approval.Arguments)!;
+        FindGuestList(arguments)?.RemoveAll(item => $"{item}" == target.Id || $"{item}" == guest.Name);
+        return approval with
+        {
+            Arguments = arguments.ToJsonString(),
+            Guests = [.. approval.Guests.Where(pinned => pinned.Target != target)],
+        };
+    }
+
+    private async Task<List<(StoredSchedule Schedule, Outcome Outcome)>> FindAsync(
         GuestKey guest,
         CancellationToken cancellationToken
     )
     {
-        var target = new Target(guest.Cluster, Kind.Guest, guest.Vmid.ToString(CultureInfo.InvariantCulture));
-        List<(ScheduleEntity, ScheduleApproval, Outcome)> affected = [];
+        var target = GetTarget(guest);
+        List<(StoredSchedule, Outcome)> affected = [];
         foreach (var schedule in (await store.ListAsync(cancellationToken)).Where(s => s.Cluster == guest.Cluster))
         {
-            var approval = schedule.GetApproval();
-            var arguments = JsonNode.Parse(approval.Arguments)!.AsObject();
+            var narrowed = RemoveGuest(schedule.Approval, guest);
+            var arguments = JsonNode.Parse(narrowed.Arguments)!;
             var isSubject = $"{arguments["guest"]}" == target.Id;
-            var isPinned = approval.Guests.Any(pinned => pinned.Target == target);
-            if (!isSubject && !isPinned && !SelectionHistory.Contains(schedule, guest.Vmid))
+            var isPinned = schedule.Approval.Guests.Any(pinned => pinned.Target == target);
+            if (!isSubject && !isPinned && !schedule.Selection.ContainsKey(guest.Vmid))
             {
                 continue;
             }
 
-            var list = (arguments["selector"]?["names"] ?? arguments["guests"]) as JsonArray;
-            list?.RemoveAll(item => $"{item}" == target.Id || $"{item}" == guest.Name);
-            var narrowed = approval with
-            {
-                Arguments = arguments.ToJsonString(),
-                Guests = [.. approval.Guests.Where(pinned => pinned.Target != target)],
-            };
-            var hasOtherTargets = list is null ? arguments["selector"] is not null : list.Count > 0;
+            var hasOtherTargets = FindGuestList(arguments) is { } list ? list.Count > 0 : arguments["selector"] is not null;
             var isSharedJob = arguments["steps"] is not null && narrowed.Guests.Count > 0;
             var outcome = hasOtherTargets ? Narrow(schedule, narrowed, guest) : Outcome.Delete;
-            affected.Add((schedule, narrowed, isSharedJob ? Outcome.Stop : outcome));
+            affected.Add((schedule, isSharedJob ? Outcome.Stop : outcome));
         }
 
         return affected;
     }
 
-    private Outcome Narrow(ScheduleEntity schedule, ScheduleApproval approval, GuestKey guest)
+    private Outcome Narrow(StoredSchedule schedule, ScheduleApproval approval, GuestKey guest)
     {
-        using var scope = AmbientScope.Enter(AccessScope.FromJson(schedule.Scope));
+        using var scope = AmbientScope.Enter(schedule.Scope);
         var action = new ScheduledAction(approval.Tool, approval.Arguments);
         var selectsOthers =
             action.FindGuests(resolver)?.Guests.Any(other => guest.IsReplaced || other.Vmid != guest.Vmid) is true;
         return action.HasSelector && !selectsOthers ? Outcome.Pause : Outcome.Narrow;
     }
 
-    private void Post(string type, string summary, ScheduleEntity schedule) =>
+    private void Post(string type, string summary, StoredSchedule schedule) =>
         events.TryPost(
             new()
             {

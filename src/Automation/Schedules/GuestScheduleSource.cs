@@ -18,7 +18,7 @@ internal sealed class GuestScheduleSource(ScheduleStore store) : IGuestScheduleS
         [
             .. (await store.ListAsync(cancellationToken))
                 .Where(s => s.Cluster == cluster && (s.Paused || s.NextRunAt is not null))
-                .Where(s => new ScheduledAction(s.Tool, s.GetApproval().Arguments).GetArgument("guest") == guest)
+                .Where(s => new ScheduledAction(s.Tool, s.Approval.Arguments).GetArgument("guest") == guest)
                 .Select(s => ApprovalDescriber.GetTitle(s.Tool))
                 .Distinct(),
         ];

@@ -267,7 +267,7 @@ internal sealed class ScheduleAdvisor(
             .. (
                 from other in await store.ListAsync(cancellationToken)
                 where other.NextRunAt is not null && other.Cluster == found.Cluster.Key
-                let guests = new ScheduledAction(other.Tool, other.GetApproval().Arguments).FindGuests(resolver)?.Guests
+                let guests = new ScheduledAction(other.Tool, other.Approval.Arguments).FindGuests(resolver)?.Guests
                 let shared = guests?.FirstOrDefault(guest => found.Guests.Any(own => own.Vmid == guest.Vmid))
                 where
                     shared is not null

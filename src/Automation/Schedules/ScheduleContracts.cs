@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
-using Jarvis.Safety;
 
 namespace Jarvis.Automation.Schedules;
 
@@ -97,10 +96,6 @@ public enum ScheduleRunStatus
 
 public sealed record ScheduleUpdateRequest([property: JsonRequired] bool Paused);
 
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(Dictionary<int, string>))]
-internal sealed partial class SchedulesJson : JsonSerializerContext;
-
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
-[JsonSerializable(typeof(ScheduleApproval))]
-internal sealed partial class ScheduleApprovalJson : JsonSerializerContext;
+[JsonSerializable(typeof(StoredSchedule))]
+internal sealed partial class SchedulesJson : JsonSerializerContext;

@@ -4,6 +4,7 @@ using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Jarvis.Safety;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Automation.Schedules;
 
@@ -11,13 +12,13 @@ namespace Jarvis.Automation.Schedules;
 internal sealed class ScheduleOwnership(ScheduleStore store, AccountStore accounts, EventLog events) : IAccountData
 {
     /// <summary>The schedules that a deletion has stopped, until it is committed.</summary>
-    private readonly ConcurrentDictionary<string, List<ScheduleEntity>> _stopped = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, List<StoredSchedule>> _stopped = new(StringComparer.Ordinal);
 
-    public static bool IsOwner(ScheduleEntity schedule, Caller caller) =>
+    public static bool IsOwner(StoredSchedule schedule, Caller caller) =>
         !schedule.OwnerDeleted && schedule.Owner == caller.Person;
 
     /// <summary>Returns the schedules that the caller can see. With a scope, those are only the caller's own.</summary>
-    public async Task<List<ScheduleEntity>> ListVisibleAsync(Caller caller, CancellationToken cancellationToken)
+    public async Task<List<StoredSchedule>> ListVisibleAsync(Caller caller, CancellationToken cancellationToken)
     {
         var schedules = await store.ListAsync(cancellationToken);
         if (caller.Access is not { } scope)
@@ -28,7 +29,7 @@ internal sealed class ScheduleOwnership(ScheduleStore store, AccountStore accoun
         // An API key can have a narrower scope than its account, and then sees only what was created within it.
         var hasAccountScope = await HasScopeOfAccountAsync(scope, caller.Person, cancellationToken);
         return schedules.FindAll(s =>
-            IsOwner(s, caller) && (hasAccountScope || scope.Contains(AccessScope.FromJson(s.Scope)))
+            IsOwner(s, caller) && (hasAccountScope || scope.Contains(s.Scope))
         );
     }
 
@@ -42,27 +43,26 @@ internal sealed class ScheduleOwnership(ScheduleStore store, AccountStore accoun
         && await accounts.FindAccountAsync(user, cancellationToken) is { } account
         && scope.Contains(account.Scope);
 
-    /// <summary>Returns the caller for a run. If an account is gone, stops the schedule and returns null.</summary>
-    public async Task<Caller.Schedule?> CreateCallerAsync(ScheduleEntity schedule, CancellationToken cancellationToken)
+    /// <summary>Returns the caller for a run. If an account is gone, stops the schedule and returns the reason.</summary>
+    public async Task<Result<Caller.Schedule, string>> CreateCallerAsync(StoredSchedule schedule, CancellationToken cancellationToken)
     {
-        if (schedule.PausedReason is not null)
+        if (schedule.PausedReason is { } reason)
         {
-            return null;
+            return reason;
         }
 
-        var approval = schedule.GetApproval();
+        var approval = schedule.Approval;
         var owner = await accounts.FindAccountAsync(schedule.Owner, cancellationToken);
         var approver = await accounts.FindAccountAsync(approval.ApprovedBy, cancellationToken);
         if (owner is null || approver is null)
         {
             // The schedule was stored while the account was being deleted.
             var name = owner is null ? schedule.Owner : approval.ApprovedBy;
-            schedule.Disown(name);
             await store.DisownAsync(name, cancellationToken);
-            return null;
+            return schedule.Disown(name).PausedReason!;
         }
 
-        return new()
+        return new Caller.Schedule
         {
             Id = schedule.Id,
             Owner = schedule.Owner,
@@ -70,14 +70,14 @@ internal sealed class ScheduleOwnership(ScheduleStore store, AccountStore accoun
             Approval = approval,
             Role = CallerFactory.ToSafetyRole(owner.Role),
             Access = AccessScope.Intersect(
-                AccessScope.FromJson(schedule.Scope),
+                schedule.Scope,
                 AccessScope.Intersect(owner.Scope, approver.Scope)
             ),
         };
     }
 
-    public void DeleteRows(AppDbContext context, string userName) =>
-        _stopped[userName] = ScheduleStore.Disown(context, userName);
+    public void DeleteRows(SqliteConnection connection, string userName) =>
+        _stopped[userName] = store.Disown(connection, userName);
 
     public Task OnDeletedAsync(string userName)
     {
@@ -90,7 +90,7 @@ internal sealed class ScheduleOwnership(ScheduleStore store, AccountStore accoun
         return Task.CompletedTask;
     }
 
-    public void ReportPause(ScheduleEntity schedule, string? reason) =>
+    public void ReportPause(StoredSchedule schedule, string? reason) =>
         events.TryPost(
             new()
             {

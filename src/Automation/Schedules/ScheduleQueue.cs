@@ -77,9 +77,9 @@ internal sealed class ScheduleQueue
 }
 
 /// <summary>A run and its state in the <see cref="ScheduleQueue"/>.</summary>
-internal sealed class QueuedRun(ScheduleRunEntity run, ScheduledAction action, IReadOnlySet<string> resources)
+internal sealed class QueuedRun(ScheduleRunRow run, ScheduledAction action, IReadOnlySet<string> resources)
 {
-    public ScheduleRunEntity Run => run;
+    public ScheduleRunRow Run => run;
     public ScheduledAction Action => action;
     public IReadOnlySet<string> Resources { get; set; } = resources;
     public bool HasResources { get; set; }

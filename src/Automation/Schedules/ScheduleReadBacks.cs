@@ -42,7 +42,7 @@ internal static class ScheduleReadBacks
         ToolRun run,
         ScheduleService schedules,
         string id,
-        Func<ScheduleEntity?, bool> isExpected
+        Func<StoredSchedule?, bool> isExpected
     ) =>
         run.VerifyAsync(async token =>
         {

@@ -20,9 +20,9 @@ internal sealed class ScheduleReferences(ScheduleStore store) : IReferenceSource
             PublicSetting = $"Schedule {title}",
         };
 
-    private static IEnumerable<ReferenceTarget> ListTargets(ScheduleEntity schedule)
+    private static IEnumerable<ReferenceTarget> ListTargets(StoredSchedule schedule)
     {
-        var approval = schedule.GetApproval();
+        var approval = schedule.Approval;
         return ArgumentReferences
             .Read(approval.Arguments, schedule.Cluster.Length > 0 ? [schedule.Cluster] : [])
             .Concat(ReferenceTarget.From(ReferenceKind.User, [schedule.Owner, approval.ApprovedBy]));

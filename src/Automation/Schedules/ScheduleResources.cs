@@ -10,13 +10,13 @@ internal static class ScheduleResources
 {
     private static readonly string[] NodeArguments = ["node", "nodes", "target_node"];
 
-    public static IReadOnlyList<string> List(ScheduleEntity schedule, TargetResolver resolver)
+    public static IReadOnlyList<string> List(StoredSchedule schedule, TargetResolver resolver)
     {
         // A selector matches only what the schedule may change, and the list shows only what its reader may see.
         using var scope = AmbientScope.Enter(
-            AccessScope.Intersect(AmbientScope.Current, AccessScope.FromJson(schedule.Scope))
+            AccessScope.Intersect(AmbientScope.Current, schedule.Scope)
         );
-        var approval = schedule.GetApproval();
+        var approval = schedule.Approval;
         var action = new ScheduledAction(approval.Tool, approval.Arguments);
         ResourceRef[] resources =
         [

@@ -3,6 +3,7 @@ using Jarvis.Gate.Hosting;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Automation.Schedules;
 
@@ -10,31 +11,25 @@ namespace Jarvis.Automation.Schedules;
 /// Narrows a schedule with the scope of its creator or approver, and pauses it when one of them loses the role that it
 /// needs. Otherwise it would start to run again with a later promotion.
 /// </summary>
-internal sealed class ScheduleRestriction(ScheduleOwnership ownership, ToolCatalogue catalog) : IDelegatedAccess
+internal sealed class ScheduleRestriction(Documents<StoredSchedule> schedules, ScheduleOwnership ownership, ToolCatalogue catalog) : IDelegatedAccess
 {
     /// <summary>The schedules that a change has paused, until it is committed.</summary>
-    private readonly ConcurrentDictionary<string, List<ScheduleEntity>> _paused = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, List<StoredSchedule>> _paused = new(StringComparer.Ordinal);
 
-    public IReadOnlyList<string> RestrictRows(AppDbContext context, AccessChange change)
+    public IReadOnlyList<string> RestrictRows(SqliteConnection connection, AccessChange change)
     {
-        var affected = context
-            .Set<ScheduleEntity>()
-            .ToList()
-            .Where(e =>
-                e.PausedReason is null && (e.Owner == change.User || e.GetApproval().ApprovedBy == change.User)
-            );
-        List<ScheduleEntity> paused = [];
+        var affected = schedules.List(connection).Where(s => s.PausedReason is null && s.IsCreatorOrApprover(change.User));
+        List<StoredSchedule> paused = [];
         foreach (var schedule in affected)
         {
-            schedule.Scope = AccessScope.Intersect(AccessScope.FromJson(schedule.Scope), change.Scope)?.ToJson();
+            var restricted = schedule with { Scope = AccessScope.Intersect(schedule.Scope, change.Scope) };
             if (schedule.NextRunAt is not null && !HasRole(schedule, change))
             {
-                schedule.Paused = true;
-                schedule.NextRunAt = null;
-                paused.Add(schedule);
+                restricted = restricted with { Paused = true, NextRunAt = null };
+                paused.Add(restricted);
             }
 
-            context.Save(schedule);
+            schedules.Save(connection, restricted);
         }
 
         _paused[change.User] = paused;
@@ -52,7 +47,7 @@ internal sealed class ScheduleRestriction(ScheduleOwnership ownership, ToolCatal
         return Task.CompletedTask;
     }
 
-    private bool HasRole(ScheduleEntity schedule, AccessChange change)
+    private bool HasRole(StoredSchedule schedule, AccessChange change)
     {
         if (change.Role < AccountRole.Operator)
         {
@@ -60,7 +55,7 @@ internal sealed class ScheduleRestriction(ScheduleOwnership ownership, ToolCatal
         }
 
         var role = CallerFactory.ToSafetyRole(change.Role);
-        var approval = schedule.GetApproval();
+        var approval = schedule.Approval;
         return schedule.Owner != change.User
             || !(approval.Steps ?? []).Append(approval).Any(call => role < catalog.Find(call.Tool)?.MinRole);
     }

@@ -29,30 +29,30 @@ internal sealed partial class ScheduleRunRecorder(
 
     public bool HasPendingRuns => !_pending.IsEmpty;
 
-    public Task FinishAsync(ScheduleRunEntity run, ToolOutcome? outcome)
+    public Task FinishAsync(ScheduleRunRow run, ToolOutcome? outcome)
     {
         var (status, message) = Summarize(run.Tool, outcome);
         return FinishAsync(run, status, message);
     }
 
-    public Task FinishAsync(ScheduleRunEntity run, ScheduleRunStatus status, string? message)
+    public Task FinishAsync(ScheduleRunRow run, ScheduleRunStatus status, string? message)
     {
         SetResult(run, status, message);
         return ProcessAsync(new(run));
     }
 
     /// <summary>Ends a waiting run whose schedule a user has stopped, which needs no notification.</summary>
-    public Task CancelAsync(ScheduleRunEntity run, string message)
+    public Task CancelAsync(ScheduleRunRow run, string message)
     {
         SetResult(run, ScheduleRunStatus.Missed, message);
         return ProcessAsync(new(run) { IsExpected = true });
     }
 
     /// <summary>Reports a run that was stored as finished.</summary>
-    public Task ReportAsync(ScheduleRunEntity run) => ProcessAsync(new(run) { IsSaved = true });
+    public Task ReportAsync(ScheduleRunRow run) => ProcessAsync(new(run) { IsSaved = true });
 
     /// <summary>Follows up a stored run whose outcome is unknown.</summary>
-    public Task FollowUpAsync(ScheduleRunEntity run) => ProcessAsync(new(run) { IsSaved = true, IsReported = true });
+    public Task FollowUpAsync(ScheduleRunRow run) => ProcessAsync(new(run) { IsSaved = true, IsReported = true });
 
     public async Task ProcessPendingAsync()
     {
@@ -62,7 +62,7 @@ internal sealed partial class ScheduleRunRecorder(
         }
     }
 
-    public async Task<bool> TrySaveAsync(ScheduleRunEntity run)
+    public async Task<bool> TrySaveAsync(ScheduleRunRow run)
     {
         try
         {
@@ -122,7 +122,7 @@ internal sealed partial class ScheduleRunRecorder(
             _ => (ScheduleRunStatus.Unknown, "The outcome was not recorded. Check the tasks."),
         };
 
-    private void SetResult(ScheduleRunEntity run, ScheduleRunStatus status, string? message)
+    private void SetResult(ScheduleRunRow run, ScheduleRunStatus status, string? message)
     {
         run.Status = status;
         run.Message = message is null ? null : ToUserText(run.Tool, message);
@@ -149,7 +149,7 @@ internal sealed partial class ScheduleRunRecorder(
         }
     }
 
-    private static bool IsUnresolved(ScheduleRunEntity run) =>
+    private static bool IsUnresolved(ScheduleRunRow run) =>
         run is { Status: ScheduleRunStatus.Unknown, AuditId: not null };
 
     /// <summary>Posts the event of a finished run. A problem is a warning, which is notified.</summary>
@@ -200,7 +200,7 @@ internal sealed partial class ScheduleRunRecorder(
     }
 
     // Every run repeats its warning, or the error of one broken target, but only the first one is notified.
-    private async Task<bool> HasNewProblemAsync(ScheduleRunEntity run)
+    private async Task<bool> HasNewProblemAsync(ScheduleRunRow run)
     {
         try
         {
@@ -222,9 +222,9 @@ internal sealed partial class ScheduleRunRecorder(
     [LoggerMessage(Level = LogLevel.Warning, Message = "Could not save a run of schedule {Id}: {Reason}")]
     private partial void LogNotSaved(string id, string reason);
 
-    private sealed class PendingRun(ScheduleRunEntity run)
+    private sealed class PendingRun(ScheduleRunRow run)
     {
-        public ScheduleRunEntity Run => run;
+        public ScheduleRunRow Run => run;
         public bool IsExpected { get; init; }
         public bool IsSaved { get; set; }
         public bool IsReported { get; set; }

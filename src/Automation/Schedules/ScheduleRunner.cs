@@ -36,12 +36,12 @@ internal sealed partial class ScheduleRunner(
     /// <param name="schedule">Null if it was deleted.</param>
     /// <param name="run">A run that is waiting, or that the gate resumes.</param>
     /// <param name="cancellationToken">Signals that the server stops.</param>
-    public async Task RunAsync(ScheduleEntity? schedule, ScheduleRunEntity run, CancellationToken cancellationToken)
+    public async Task RunAsync(StoredSchedule? schedule, ScheduleRunRow run, CancellationToken cancellationToken)
     {
         QueuedRun? queued = null;
         try
         {
-            var approval = schedule?.GetApproval();
+            var approval = schedule?.Approval;
             var guests = (approval?.Guests ?? []).Select(guest => $"{guest.Target.Cluster}/guest/{guest.Target.Id}");
             queued = new(run, new(run.Tool, approval?.Arguments ?? "{}"), guests.ToHashSet(StringComparer.Ordinal))
             {
@@ -99,10 +99,10 @@ internal sealed partial class ScheduleRunner(
     }
 
     /// <summary>After a restart, only a job can still be running.</summary>
-    private bool IsResumed(ScheduleRunEntity run) =>
+    private bool IsResumed(ScheduleRunRow run) =>
         run.AuditId is not null && kernel.Invoker.Find(run.AuditId) is ToolOutcome.Running;
 
-    private async Task FollowAsync(ScheduleRunEntity run, CancellationToken cancellationToken)
+    private async Task FollowAsync(ScheduleRunRow run, CancellationToken cancellationToken)
     {
         var current = kernel.Invoker.Find(run.AuditId!);
         await recorder.FinishAsync(
@@ -191,9 +191,10 @@ internal sealed partial class ScheduleRunner(
                 return null;
             }
 
-            if (await ownership.CreateCallerAsync(schedule, cancellationToken) is not { } caller)
+            var (caller, refusal) = await ownership.CreateCallerAsync(schedule, cancellationToken);
+            if (caller is null)
             {
-                await recorder.FinishAsync(run, ScheduleRunStatus.Refused, schedule.PausedReason);
+                await recorder.FinishAsync(run, ScheduleRunStatus.Refused, refusal);
                 return null;
             }
 
@@ -271,7 +272,7 @@ internal sealed partial class ScheduleRunner(
 
     private async Task<RunObstacle?> InvokeAsync(
         QueuedRun queued,
-        ScheduleEntity schedule,
+        StoredSchedule schedule,
         Caller.Schedule caller,
         ActionGuests? found,
         bool isLastAttempt,
@@ -297,8 +298,9 @@ internal sealed partial class ScheduleRunner(
         List<string> warnings = [.. preview.Plan?.WarningDetails.Where(w => w.IsOmission).Select(w => w.Text) ?? []];
         if (action.HasSelector && found is not null)
         {
-            warnings.Insert(0, SelectionHistory.Update(schedule, found.Guests) ?? "");
-            await store.SaveSelectionAsync(schedule, cancellationToken);
+            warnings.Insert(0, SelectionHistory.DescribeMissing(schedule, found.Guests) ?? "");
+            schedule = SelectionHistory.Add(schedule, found.Guests);
+            await store.UpdateAsync(schedule.Id, stored => SelectionHistory.Add(stored, found.Guests), cancellationToken);
         }
 
         // The run is stored as started before the gate sees it, so that a crash cannot repeat it.
@@ -330,7 +332,7 @@ internal sealed partial class ScheduleRunner(
 
         // To a caller with a scope, a guest outside of it does not exist.
         var lostGuests = found is null && (action.HasSelector || action.GetArgument("guest") is not null);
-        if (outcome is ToolOutcome.Refused && lostGuests && caller.Access != AccessScope.FromJson(schedule.Scope))
+        if (outcome is ToolOutcome.Refused && lostGuests && caller.Access != schedule.Scope)
         {
             run.Warning = "The scope of the schedule's creator or approver has changed since it was approved.";
         }
@@ -359,7 +361,7 @@ internal sealed partial class ScheduleRunner(
         return resources;
     }
 
-    private Task CancelAsync(ScheduleRunEntity run, ScheduleEntity? schedule) =>
+    private Task CancelAsync(ScheduleRunRow run, StoredSchedule? schedule) =>
         recorder.CancelAsync(
             run,
             $"The schedule was {(schedule is null ? "deleted" : "paused")} before the run started."

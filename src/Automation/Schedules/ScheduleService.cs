@@ -29,11 +29,11 @@ internal sealed class ScheduleService(
         $"“{ApprovalDescriber.GetTitle(tool)}”{(targets.Length == 0 ? "" : $" for {targets}")}";
 
     /// <summary>Describes the schedule, such as "“Restart VM” for web (101) every day at 02:00".</summary>
-    public static string Describe(ScheduleEntity schedule) =>
+    public static string Describe(StoredSchedule schedule) =>
         $"{Describe(schedule.Tool, schedule.Targets)} {DescribeTiming(schedule)}";
 
     /// <summary>Describes the schedule to a user who may not see all of its targets.</summary>
-    public static string DescribeWithoutTargets(ScheduleEntity schedule) =>
+    public static string DescribeWithoutTargets(StoredSchedule schedule) =>
         $"{Describe(schedule.Tool, "")} {DescribeTiming(schedule)}";
 
     /// <summary>Stores the schedule that the gate approved for this run of <c>create_schedule</c>.</summary>
@@ -42,25 +42,25 @@ internal sealed class ScheduleService(
     {
         var approval = run.ScheduleApproval ?? throw new InvalidOperationException("The schedule is not approved.");
         var now = time.GetUtcNow();
-        var schedule = new ScheduleEntity
+        var schedule = new StoredSchedule
         {
             Id = RandomNumberGenerator.GetHexString(12, lowercase: true),
             Cluster = JsonElement.Parse(approval.Arguments).TryGetProperty("cluster", out var key) ? $"{key}" : "",
             Tool = approval.Tool,
             Targets = DescribeTargets(run.Targets),
             Selection = SelectionHistory.Create(run.Targets),
-            Approval = JsonSerializer.Serialize(approval, ScheduleApprovalJson.Default.ScheduleApproval),
+            Approval = approval,
             Schedule = timing.Text,
             TimeZone = timing.Zone.Id,
             Owner = run.Caller.Person!,
-            Scope = run.Caller.Access?.ToJson(),
+            Scope = run.Caller.Access,
             CreatedAt = now,
             NextRunAt = timing.GetNext(now) ?? throw new WrongStateException("The scheduled time has passed."),
         };
         var action = new ScheduledAction(approval.Tool, approval.Arguments);
         if (action.HasSelector && action.FindGuests(resolver) is { } found)
         {
-            SelectionHistory.Update(schedule, found.Guests);
+            schedule = SelectionHistory.Add(schedule, found.Guests);
         }
 
         if (await store.AddAsync(schedule, hasUserLimit: run.Caller.Role < Role.Admin, cancellationToken) is { } limit)
@@ -131,7 +131,7 @@ internal sealed class ScheduleService(
         return [.. (await store.ListRunsAsync(ids, cluster, limit, cancellationToken)).Select(r => ToView(r, caller))];
     }
 
-    public async Task<ScheduleEntity?> FindAsync(string id, Caller caller, CancellationToken cancellationToken) =>
+    public async Task<StoredSchedule?> FindAsync(string id, Caller caller, CancellationToken cancellationToken) =>
         (await ownership.ListVisibleAsync(caller, cancellationToken)).Find(s => s.Id == id);
 
     /// <summary>
@@ -146,7 +146,7 @@ internal sealed class ScheduleService(
 
         if (AmbientScope.Current is not { } scope)
         {
-            return Describe(schedule);
+            return DescribeWithCurrentNames(schedule);
         }
 
         if (schedule.OwnerDeleted)
@@ -154,9 +154,9 @@ internal sealed class ScheduleService(
             return null;
         }
 
-        if (scope.Contains(AccessScope.FromJson(schedule.Scope)))
+        if (scope.Contains(schedule.Scope))
         {
-            return Describe(schedule);
+            return DescribeWithCurrentNames(schedule);
         }
 
         // The caller can be the owner after a change of scope, or another user, so the targets are left out.
@@ -226,7 +226,7 @@ internal sealed class ScheduleService(
     }
 
     // An owner who has become a viewer can still stop the schedule.
-    private async Task<Result<ScheduleEntity, ApiError>> FindChangeableAsync(
+    private async Task<Result<StoredSchedule, ApiError>> FindChangeableAsync(
         string id,
         Caller caller,
         CancellationToken cancellationToken
@@ -241,7 +241,7 @@ internal sealed class ScheduleService(
         return schedule is null ? NotFound : schedule;
     }
 
-    private static ApiError? CheckResume(ScheduleEntity schedule, Caller caller)
+    private static ApiError? CheckResume(StoredSchedule schedule, Caller caller)
     {
         if (schedule.PausedReason is { } reason)
         {
@@ -258,12 +258,12 @@ internal sealed class ScheduleService(
             );
     }
 
-    private bool HasFurtherRuns(ScheduleEntity schedule) =>
+    private bool HasFurtherRuns(StoredSchedule schedule) =>
         schedule.NextRunAt is not null || queue.HasWaitingRun(schedule.Id);
 
-    private ScheduleView ToView(ScheduleEntity schedule, ScheduleRunEntity? lastRun, Caller caller)
+    private ScheduleView ToView(StoredSchedule schedule, ScheduleRunRow? lastRun, Caller caller)
     {
-        var approval = schedule.GetApproval();
+        var approval = schedule.Approval;
         var timing = schedule.TryGetTiming();
         return new()
         {
@@ -290,13 +290,16 @@ internal sealed class ScheduleService(
         };
     }
 
-    private static string DescribeTiming(ScheduleEntity schedule) =>
+    private static string DescribeTiming(StoredSchedule schedule) =>
         schedule.TryGetTiming()?.Describe() ?? schedule.Schedule;
+
+    private string DescribeWithCurrentNames(StoredSchedule schedule) =>
+        Describe(schedule with { Targets = UpdateNames(schedule.Targets, schedule.Cluster, time.GetUtcNow()) });
 
     private string UpdateNames(string targets, string cluster, DateTimeOffset at) =>
         GuestMentionFinder.UpdateNames(targets, clusters.Find(cluster), at, _ => true);
 
-    private ScheduleRunView ToView(ScheduleRunEntity run, Caller caller)
+    private ScheduleRunView ToView(ScheduleRunRow run, Caller caller)
     {
         // The error of a failed run can quote a command's output.
         var hidesError =
@@ -321,7 +324,7 @@ internal sealed class ScheduleService(
         };
     }
 
-    private void PostEvent(string type, string verb, ScheduleEntity schedule, Caller caller) =>
+    private void PostEvent(string type, string verb, StoredSchedule schedule, Caller caller) =>
         events.TryPost(
             new()
             {
@@ -330,7 +333,7 @@ internal sealed class ScheduleService(
                 Source = Source.User,
                 Actor = caller.Person,
                 Cluster = schedule.Cluster.Length == 0 ? null : schedule.Cluster,
-                Summary = $"{verb} the schedule {Describe(schedule)}.",
+                Summary = $"{verb} the schedule {DescribeWithCurrentNames(schedule)}.",
                 Correlation = schedule.Id,
             }
         );

@@ -1,5 +1,9 @@
+using Dapper;
+using Jarvis.Automation.Schedules;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
+
+[module: TypeHandler(typeof(ScheduleRunStatus), typeof(EnumNameHandler<ScheduleRunStatus>))]
 
 namespace Jarvis.Automation.Schedules;
 
@@ -9,8 +13,8 @@ internal enum ScheduleLimit
     PerUser,
 }
 
-/// <summary>Stores schedules and their runs.</summary>
-internal sealed class ScheduleStore(AppDb db)
+/// <summary>Stores schedules, with their times in UTC, and their runs.</summary>
+internal sealed class ScheduleStore(AppDb db, Documents<StoredSchedule> schedules)
 {
     [Limit("Schedules")]
     public const int MaxSchedules = 200;
@@ -32,49 +36,37 @@ internal sealed class ScheduleStore(AppDb db)
     /// <summary>Changes after every write that can make a run due earlier.</summary>
     public long Version => Interlocked.Read(ref _version);
 
-    public Task<List<ScheduleEntity>> ListAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(context => context.Set<ScheduleEntity>().OrderBy(e => e.CreatedAt).ToList(), cancellationToken);
+    public async Task<List<StoredSchedule>> ListAsync(CancellationToken cancellationToken) =>
+        [.. (await schedules.ListAsync(cancellationToken)).OrderBy(schedule => schedule.CreatedAt)];
 
-    public Task<ScheduleEntity?> FindAsync(string id, CancellationToken cancellationToken) =>
-        db.ReadAsync(context => context.Set<ScheduleEntity>().FirstOrDefault(e => e.Id == id), cancellationToken);
+    public Task<StoredSchedule?> FindAsync(string id, CancellationToken cancellationToken) =>
+        schedules.FindAsync(id, cancellationToken);
 
     /// <summary>
     /// Adds a schedule, and deletes the oldest finished one to make room. Returns the limit that prevents it.
     /// </summary>
     public async Task<ScheduleLimit?> AddAsync(
-        ScheduleEntity schedule,
+        StoredSchedule schedule,
         bool hasUserLimit,
         CancellationToken cancellationToken
     )
     {
         var limit = await db.WriteAsync<ScheduleLimit?>(
-            context =>
+            connection =>
             {
-                var schedules = context.Set<ScheduleEntity>();
-                var owner = schedule.Owner;
-                if (
-                    hasUserLimit
-                    && schedules.Count(e => e.Owner == owner && !e.OwnerDeleted && (e.NextRunAt != null || e.Paused))
-                        >= MaxSchedulesPerUser
-                )
+                var all = schedules.List(connection);
+                var ownCount = all.Count(s => s.Owner == schedule.Owner && !s.OwnerDeleted && !HasEnded(s));
+                if (hasUserLimit && ownCount >= MaxSchedulesPerUser)
                 {
                     return ScheduleLimit.PerUser;
                 }
 
-                var running = context
-                    .Set<ScheduleRunEntity>()
-                    .Where(e => e.Status == ScheduleRunStatus.Running)
-                    .Select(e => e.ScheduleId);
-                var finished = schedules.Where(e => e.NextRunAt == null && !e.Paused && !running.Contains(e.Id));
-                if (
-                    schedules.Count() >= MaxSchedules
-                    && finished.OrderBy(e => e.CreatedAt).Take(1).ExecuteDelete() == 0
-                )
+                if (all.Count >= MaxSchedules && !TryDeleteOldestFinished(connection, all))
                 {
                     return ScheduleLimit.Total;
                 }
 
-                context.Insert(schedule);
+                schedules.Save(connection, WithNextRun(schedule, schedule.NextRunAt));
                 return null;
             },
             cancellationToken
@@ -84,65 +76,38 @@ internal sealed class ScheduleStore(AppDb db)
     }
 
     /// <summary>Stops the schedules that the user created or approved. Returns those that were active.</summary>
-    public static List<ScheduleEntity> Disown(AppDbContext context, string user)
+    public List<StoredSchedule> Disown(SqliteConnection connection, string user)
     {
-        var affected = context
-            .Set<ScheduleEntity>()
-            .ToList()
-            .FindAll(e => !e.OwnerDeleted && (e.Owner == user || e.GetApproval().ApprovedBy == user));
-        var active = affected.FindAll(e => e.NextRunAt is not null);
-        foreach (var schedule in affected)
+        List<StoredSchedule> stopped = [];
+        foreach (var schedule in schedules.List(connection).Where(s => !s.OwnerDeleted && s.IsCreatorOrApprover(user)))
         {
-            schedule.Disown(user);
-            context.Save(schedule);
+            var disowned = schedules.Save(connection, schedule.Disown(user)).Value;
+            if (schedule.NextRunAt is not null)
+            {
+                stopped.Add(disowned);
+            }
         }
 
-        return active;
+        return stopped;
     }
 
     public Task DisownAsync(string user, CancellationToken cancellationToken) =>
-        db.WriteAsync(context => Disown(context, user), cancellationToken);
+        db.WriteAsync(connection => Disown(connection, user), cancellationToken);
 
-    public Task SaveSelectionAsync(ScheduleEntity schedule, CancellationToken cancellationToken)
-    {
-        var (id, selection, targets) = (schedule.Id, schedule.Selection, schedule.Targets);
-        return db.WriteAsync(
-            context =>
-                context
-                    .Set<ScheduleEntity>()
-                    .Where(e => e.Id == id)
-                    .ExecuteUpdate(e =>
-                        e.SetProperty(s => s.Selection, selection).SetProperty(s => s.Targets, targets)
-                    ),
-            cancellationToken
-        );
-    }
-
-    /// <summary>Saves the approval and the selection of a schedule that has lost a guest or got a snapshot limit.</summary>
-    public Task SaveNarrowedAsync(ScheduleEntity schedule, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
-                context
-                    .Set<ScheduleEntity>()
-                    .Where(e => e.Id == schedule.Id)
-                    .ExecuteUpdate(e =>
-                        e.SetProperty(s => s.Approval, schedule.Approval)
-                            .SetProperty(s => s.Selection, schedule.Selection)
-                            .SetProperty(s => s.Targets, schedule.Targets)
-                    ),
-            cancellationToken
-        );
+    /// <summary>Changes a schedule atomically, if it still exists. The change must leave the next run as it is.</summary>
+    public Task UpdateAsync(string id, Func<StoredSchedule, StoredSchedule> change, CancellationToken cancellationToken) =>
+        schedules.UpdateAsync(id, change, cancellationToken);
 
     /// <summary>Pauses the schedule if <paramref name="nextRunAt"/> is null, and otherwise resumes it.</summary>
     public async Task SetNextRunAsync(string id, DateTimeOffset? nextRunAt, CancellationToken cancellationToken)
     {
         var paused = nextRunAt is null;
-        await db.WriteAsync(
-            context =>
-                context
-                    .Set<ScheduleEntity>()
-                    .Where(e => e.Id == id && e.Paused != paused && e.PausedReason == null)
-                    .ExecuteUpdate(e => e.SetProperty(s => s.NextRunAt, nextRunAt).SetProperty(s => s.Paused, paused)),
+        await schedules.UpdateAsync(
+            id,
+            stored =>
+                stored.Paused != paused && stored.PausedReason is null
+                    ? WithNextRun(stored with { Paused = paused }, nextRunAt)
+                    : stored,
             cancellationToken
         );
         OnChanged();
@@ -150,75 +115,68 @@ internal sealed class ScheduleStore(AppDb db)
 
     /// <summary>Corrects the next run, unless the schedule was changed meanwhile.</summary>
     public async Task MoveNextRunAsync(
-        ScheduleEntity schedule,
+        StoredSchedule schedule,
         DateTimeOffset next,
         CancellationToken cancellationToken
     )
     {
-        var (id, stored) = (schedule.Id, schedule.NextRunAt);
-        await db.WriteAsync(
-            context =>
-                context
-                    .Set<ScheduleEntity>()
-                    .Where(e => e.Id == id && e.NextRunAt == stored && !e.Paused && e.PausedReason == null)
-                    .ExecuteUpdate(e => e.SetProperty(s => s.NextRunAt, next)),
+        await schedules.UpdateAsync(
+            schedule.Id,
+            stored =>
+                stored.NextRunAt == schedule.NextRunAt && !stored.Paused && stored.PausedReason is null
+                    ? WithNextRun(stored, next)
+                    : stored,
             cancellationToken
         );
         OnChanged();
     }
 
-    public Task DeleteAsync(string id, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context => context.Set<ScheduleEntity>().Where(e => e.Id == id).ExecuteDelete(),
-            cancellationToken
-        );
+    public Task DeleteAsync(string id, CancellationToken cancellationToken) => schedules.DeleteAsync(id, cancellationToken);
 
     /// <summary>
     /// Advances the schedule and inserts its due runs in one transaction, before anything starts, so that a crash
     /// cannot repeat a run. Returns false if the schedule was changed or deleted meanwhile.
     /// </summary>
     public Task<bool> ClaimAsync(
-        ScheduleEntity schedule,
+        StoredSchedule schedule,
         DateTimeOffset? next,
-        IReadOnlyList<ScheduleRunEntity> runs,
+        IReadOnlyList<ScheduleRunRow> runs,
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                var id = schedule.Id;
-                var due = schedule.NextRunAt;
-                var claimed = context
-                    .Set<ScheduleEntity>()
-                    .Where(e => e.Id == id && e.NextRunAt == due)
-                    .ExecuteUpdate(e => e.SetProperty(s => s.NextRunAt, next));
-                if (claimed == 0)
+                if (schedules.Find(connection, schedule.Id) is not { } stored || stored.NextRunAt != schedule.NextRunAt)
                 {
                     return false;
                 }
 
+                schedules.Save(connection, WithNextRun(stored, next));
                 foreach (var run in runs)
                 {
-                    context.Insert(run);
+                    run.Id = InsertRun(connection, run);
                 }
 
-                ApplyRetention(context, id, due!.Value - Retention);
+                ApplyRetention(connection, schedule.Id, schedule.NextRunAt!.Value - Retention);
                 return true;
             },
             cancellationToken
         );
 
-    public async Task SaveRunAsync(ScheduleRunEntity run, CancellationToken cancellationToken)
+    /// <summary>Does nothing if the run's cluster was removed meanwhile.</summary>
+    public async Task SaveRunAsync(ScheduleRunRow run, CancellationToken cancellationToken)
     {
         await db.WriteAsync(
-            context =>
-            {
-                // The row is gone if its cluster was removed during the run.
-                if (context.Set<ScheduleRunEntity>().Any(e => e.Id == run.Id))
-                {
-                    context.Save(run);
-                }
-            },
+            connection =>
+                connection.Execute(
+                    """
+                    UPDATE schedule_runs
+                    SET targets = @Targets, finished_at = @FinishedAt, status = @Status, message = @Message,
+                        audit_id = @AuditId, wait_until = @WaitUntil, warning = @Warning
+                    WHERE id = @Id
+                    """,
+                    run
+                ),
             cancellationToken
         );
         if (run.Status is ScheduleRunStatus.Missed)
@@ -230,99 +188,116 @@ internal sealed class ScheduleStore(AppDb db)
     /// <summary>
     /// Returns the runs that have not finished, and those whose outcome the gate may still determine.
     /// </summary>
-    public Task<List<ScheduleRunEntity>> ListUnresolvedRunsAsync(CancellationToken cancellationToken) =>
+    public Task<List<ScheduleRunRow>> ListUnresolvedRunsAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(
-            context =>
-                context
-                    .Set<ScheduleRunEntity>()
-                    .Where(e =>
-                        e.Status == ScheduleRunStatus.Running
-                        || (e.Status == ScheduleRunStatus.Unknown && e.AuditId != null)
+            connection =>
+                connection
+                    .Query<ScheduleRunRow>(
+                        """
+                        SELECT * FROM schedule_runs
+                        WHERE status = 'Running' OR (status = 'Unknown' AND audit_id IS NOT NULL) ORDER BY id
+                        """
                     )
-                    .OrderBy(e => e.Id)
                     .ToList(),
             cancellationToken
         );
 
     /// <summary>Returns the warning of the schedule's last successful run before this one.</summary>
-    public Task<string?> GetPreviousWarningAsync(ScheduleRunEntity run, CancellationToken cancellationToken)
-    {
-        var (id, scheduleId) = (run.Id, run.ScheduleId);
-        return db.ReadAsync(
-            context =>
-                context
-                    .Set<ScheduleRunEntity>()
-                    .Where(e => e.ScheduleId == scheduleId && e.Id < id)
-                    .Where(e => e.Status == ScheduleRunStatus.Succeeded || e.Status == ScheduleRunStatus.NothingToDo)
-                    .OrderByDescending(e => e.Id)
-                    .Select(e => e.Warning)
-                    .FirstOrDefault(),
-            cancellationToken
-        );
-    }
-
-    public Task<string?> GetPreviousMessageAsync(ScheduleRunEntity run, CancellationToken cancellationToken)
-    {
-        var (id, scheduleId) = (run.Id, run.ScheduleId);
-        return db.ReadAsync(
-            context =>
-                context
-                    .Set<ScheduleRunEntity>()
-                    .Where(e => e.ScheduleId == scheduleId && e.Id < id)
-                    .OrderByDescending(e => e.Id)
-                    .Select(e => e.Message)
-                    .FirstOrDefault(),
-            cancellationToken
-        );
-    }
-
-    public Task<Dictionary<string, ScheduleRunEntity>> GetLastRunsAsync(CancellationToken cancellationToken) =>
+    public Task<string?> GetPreviousWarningAsync(ScheduleRunRow run, CancellationToken cancellationToken) =>
         db.ReadAsync(
-            context =>
-            {
-                var runs = context.Set<ScheduleRunEntity>();
-                var lastIds = runs.GroupBy(e => e.ScheduleId).Select(group => group.Max(e => e.Id));
-                return runs.Where(e => lastIds.Contains(e.Id)).ToDictionary(e => e.ScheduleId, StringComparer.Ordinal);
-            },
+            connection =>
+                connection.ExecuteScalar<string>(
+                    """
+                    SELECT warning FROM schedule_runs
+                    WHERE schedule_id = @ScheduleId AND id < @Id AND status IN ('Succeeded', 'NothingToDo')
+                    ORDER BY id DESC LIMIT 1
+                    """,
+                    new { run.Id, run.ScheduleId }
+                ),
+            cancellationToken
+        );
+
+    public Task<string?> GetPreviousMessageAsync(ScheduleRunRow run, CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            connection =>
+                connection.ExecuteScalar<string>(
+                    "SELECT message FROM schedule_runs WHERE schedule_id = @ScheduleId AND id < @Id ORDER BY id DESC LIMIT 1",
+                    new { run.Id, run.ScheduleId }
+                ),
+            cancellationToken
+        );
+
+    public Task<Dictionary<string, ScheduleRunRow>> GetLastRunsAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            connection =>
+                connection
+                    .Query<ScheduleRunRow>(
+                        "SELECT * FROM schedule_runs WHERE id IN (SELECT max(id) FROM schedule_runs GROUP BY schedule_id)"
+                    )
+                    .ToDictionary(run => run.ScheduleId, StringComparer.Ordinal),
             cancellationToken
         );
 
     /// <summary>Returns runs, newest first. A null filter matches everything.</summary>
-    public Task<List<ScheduleRunEntity>> ListRunsAsync(
+    public Task<List<ScheduleRunRow>> ListRunsAsync(
         List<string>? scheduleIds,
         string? cluster,
         int limit,
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync(
-            context =>
-            {
-                var runs = context.Set<ScheduleRunEntity>().AsQueryable();
-                if (scheduleIds is not null)
-                {
-                    runs = runs.Where(e => scheduleIds.Contains(e.ScheduleId));
-                }
-
-                if (cluster is not null)
-                {
-                    runs = runs.Where(e => e.Cluster == cluster || e.Cluster == "");
-                }
-
-                return runs.OrderByDescending(e => e.Id).Take(limit).ToList();
-            },
+            connection =>
+                connection
+                    .Query<ScheduleRunRow>(
+                        """
+                        SELECT * FROM schedule_runs
+                        WHERE (@ids IS NULL OR schedule_id IN (SELECT value FROM json_each(@ids)))
+                            AND (@cluster IS NULL OR cluster IN (@cluster, ''))
+                        ORDER BY id DESC LIMIT @limit
+                        """,
+                        new { ids = scheduleIds is null ? null : SqlList.From(scheduleIds), cluster, limit }
+                    )
+                    .ToList(),
             cancellationToken
         );
 
-    private static void ApplyRetention(AppDbContext context, string scheduleId, DateTimeOffset cutoff)
+    private static bool HasEnded(StoredSchedule schedule) => schedule.NextRunAt is null && !schedule.Paused;
+
+    private static StoredSchedule WithNextRun(StoredSchedule schedule, DateTimeOffset? next) =>
+        schedule with { NextRunAt = next?.ToUniversalTime() };
+
+    private static long InsertRun(SqliteConnection connection, ScheduleRunRow run) =>
+        connection.QuerySingle<long>(
+            """
+            INSERT INTO schedule_runs
+                (schedule_id, cluster, tool, targets, due_at, finished_at, status, message, audit_id, wait_until, warning)
+            VALUES (@ScheduleId, @Cluster, @Tool, @Targets, @DueAt, @FinishedAt, @Status, @Message, @AuditId, @WaitUntil,
+                @Warning)
+            RETURNING id
+            """,
+            run
+        );
+
+    private static void ApplyRetention(SqliteConnection connection, string scheduleId, DateTimeOffset cutoff) =>
+        connection.Execute(
+            """
+            DELETE FROM schedule_runs WHERE status <> 'Running' AND due_at < @cutoff;
+            DELETE FROM schedule_runs WHERE id IN (
+                SELECT id FROM schedule_runs WHERE status <> 'Running' AND schedule_id = @scheduleId
+                ORDER BY id DESC LIMIT -1 OFFSET @maxPerSchedule);
+            DELETE FROM schedule_runs WHERE id IN (
+                SELECT id FROM schedule_runs WHERE status <> 'Running' ORDER BY id DESC LIMIT -1 OFFSET @maxTotal)
+            """,
+            new { scheduleId, cutoff, maxPerSchedule = MaxRunsPerSchedule, maxTotal = MaxRuns }
+        );
+
+    private bool TryDeleteOldestFinished(SqliteConnection connection, List<StoredSchedule> all)
     {
-        var finished = context.Set<ScheduleRunEntity>().Where(e => e.Status != ScheduleRunStatus.Running);
-        finished.Where(e => e.DueAt < cutoff).ExecuteDelete();
-        finished
-            .Where(e => e.ScheduleId == scheduleId)
-            .OrderByDescending(e => e.Id)
-            .Skip(MaxRunsPerSchedule)
-            .ExecuteDelete();
-        finished.OrderByDescending(e => e.Id).Skip(MaxRuns).ExecuteDelete();
+        var running = connection
+            .Query<string>("SELECT schedule_id FROM schedule_runs WHERE status = 'Running'")
+            .ToHashSet(StringComparer.Ordinal);
+        var oldest = all.Where(s => HasEnded(s) && !running.Contains(s.Id)).MinBy(s => s.CreatedAt);
+        return oldest is not null && schedules.Delete(connection, oldest.Id);
     }
 
     private void OnChanged()

@@ -85,8 +85,8 @@ internal sealed class ScheduleWorker(
     }
 
     private async Task StartDueRunAsync(
-        ScheduleEntity schedule,
-        ScheduleRunEntity? lastRun,
+        StoredSchedule schedule,
+        ScheduleRunRow? lastRun,
         DateTimeOffset now,
         CancellationToken cancellationToken
     )
@@ -110,9 +110,9 @@ internal sealed class ScheduleWorker(
         }
     }
 
-    private (List<ScheduleRunEntity> Runs, DateTimeOffset? Next) CreateRuns(
-        ScheduleEntity schedule,
-        ScheduleRunEntity? lastRun,
+    private (List<ScheduleRunRow> Runs, DateTimeOffset? Next) CreateRuns(
+        StoredSchedule schedule,
+        ScheduleRunRow? lastRun,
         DateTimeOffset now
     )
     {
@@ -135,7 +135,7 @@ internal sealed class ScheduleWorker(
             return ([CreateRun(firstDue, $"The schedule has ended. {e.Message}")], null);
         }
 
-        List<ScheduleRunEntity> runs = [];
+        List<ScheduleRunRow> runs = [];
         if (due.Missed > 0)
         {
             var atLeast = due.Missed == DueRuns.MaxMissedCount ? "at least " : "";
@@ -160,7 +160,7 @@ internal sealed class ScheduleWorker(
 
         return (runs, due.Next);
 
-        ScheduleRunEntity CreateRun(DateTimeOffset dueAt, string? missedBecause) =>
+        ScheduleRunRow CreateRun(DateTimeOffset dueAt, string? missedBecause) =>
             new()
             {
                 ScheduleId = schedule.Id,

@@ -10,8 +10,8 @@ internal static class SchedulesSetup
     {
         builder
             .Services.AddSingleton<ScheduleStore>()
-            .AddClusterTable<ScheduleEntity>("Schedules and their runs")
-            .AddClusterTable<ScheduleRunEntity>(description: null)
+            .AddDocuments(StoredSchedule.Kind)
+            .AddClusterTable("DELETE FROM schedule_runs WHERE cluster = @cluster", description: null)
             .AddSingleton<IGuestScheduleSource, GuestScheduleSource>()
             .AddSingleton<ScheduleService>()
             .AddAccountData<ScheduleOwnership>()

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
@@ -15,7 +14,7 @@ internal static class SelectionHistory
     private const int MaxNames = 5;
 
     /// <summary>Returns the history of a new schedule: the guests among its targets.</summary>
-    public static string Create(IReadOnlyList<Touched> targets)
+    public static Dictionary<int, string> Create(IReadOnlyList<Touched> targets)
     {
         Dictionary<int, string> guests = [];
         foreach (var state in targets.Select(touched => touched.State))
@@ -29,38 +28,40 @@ internal static class SelectionHistory
             }
         }
 
-        return JsonSerializer.Serialize(guests, SchedulesJson.Default.DictionaryInt32String);
+        return guests;
     }
 
-    /// <summary>
-    /// Adds the guests to the schedule's history. Returns a warning if earlier guests are not among them.
-    /// </summary>
-    public static string? Update(ScheduleEntity schedule, IReadOnlyList<GuestView> guests)
+    /// <summary>Returns the schedule with the guests as its targets and in its history.</summary>
+    public static StoredSchedule Add(StoredSchedule schedule, IReadOnlyList<GuestView> guests)
     {
         var current = guests.ToDictionary(guest => guest.Vmid, guest => guest.DisplayName);
-        var left = Read(schedule).Where(guest => !current.ContainsKey(guest.Key)).Take(MaxGuests).ToList();
-        var all = current.Concat(left).ToDictionary();
-        schedule.Selection = JsonSerializer.Serialize(all, SchedulesJson.Default.DictionaryInt32String);
-        schedule.Targets = FormatNames(current.Values);
-        return left.Count == 0
-            ? null
-            : $"The selection has shrunk and no longer includes {FormatNames([.. left.Select(guest => guest.Value)])}.";
+        return schedule with
+        {
+            Selection = current.Concat(ListMissing(schedule, guests)).ToDictionary(),
+            Targets = FormatNames(current.Values),
+        };
     }
 
-    public static bool Contains(ScheduleEntity schedule, int vmid) => Read(schedule).ContainsKey(vmid);
-
-    /// <summary>Removes a deleted guest, so that no run reports it as missing.</summary>
-    public static void Remove(ScheduleEntity schedule, int vmid)
+    /// <summary>Returns a warning if earlier guests are not among these.</summary>
+    public static string? DescribeMissing(StoredSchedule schedule, IReadOnlyList<GuestView> guests)
     {
-        var remaining = Read(schedule);
-        remaining.Remove(vmid);
-        schedule.Selection = JsonSerializer.Serialize(remaining, SchedulesJson.Default.DictionaryInt32String);
-        schedule.Targets = FormatNames(remaining.Values);
+        var names = ListMissing(schedule, guests).Select(guest => guest.Value).ToList();
+        return names.Count == 0 ? null : $"The selection has shrunk and no longer includes {FormatNames(names)}.";
+    }
+
+    /// <summary>Returns the schedule without a deleted guest, so that no run reports it as missing.</summary>
+    public static StoredSchedule Remove(StoredSchedule schedule, int vmid)
+    {
+        var remaining = schedule.Selection.Where(guest => guest.Key != vmid).ToDictionary();
+        return schedule with { Selection = remaining, Targets = FormatNames(remaining.Values) };
     }
 
     public static string FormatNames(IReadOnlyCollection<string> names) =>
         PlainText.Shown(NameList.Format(names, MaxNames), 400);
 
-    private static Dictionary<int, string> Read(ScheduleEntity schedule) =>
-        JsonSerializer.Deserialize(schedule.Selection ?? "{}", SchedulesJson.Default.DictionaryInt32String)!;
+    private static IEnumerable<KeyValuePair<int, string>> ListMissing(StoredSchedule schedule, IReadOnlyList<GuestView> guests)
+    {
+        var vmids = guests.Select(guest => guest.Vmid).ToHashSet();
+        return schedule.Selection.Where(guest => !vmids.Contains(guest.Key)).Take(MaxGuests);
+    }
 }

@@ -14,7 +14,7 @@ internal sealed class SnapshotLimitScan(ScheduleStore store) : IHealthScanStep
 
     public async Task RunAsync(HealthScan scan, CancellationToken cancellationToken)
     {
-        List<ScheduleEntity> unlimited = [];
+        List<StoredSchedule> unlimited = [];
         try
         {
             foreach (
@@ -53,9 +53,9 @@ internal sealed class SnapshotLimitScan(ScheduleStore store) : IHealthScanStep
 
         string UpdateNames(string text) => GuestMentionFinder.UpdateNames(text, scan.Cluster, scan.StartedAt, _ => true);
 
-        string Describe(ScheduleEntity schedule) => UpdateNames(ScheduleService.Describe(schedule));
+        string Describe(StoredSchedule schedule) => UpdateNames(ScheduleService.Describe(schedule));
 
-        ProposedCall CreateFix(ScheduleEntity schedule) =>
+        ProposedCall CreateFix(StoredSchedule schedule) =>
             new(
                 SnapshotLimitTools.ToolName,
                 new JsonObject { ["id"] = schedule.Id }.ToJsonString(),

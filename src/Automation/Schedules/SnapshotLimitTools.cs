@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
 
@@ -55,18 +54,18 @@ internal sealed class SnapshotLimitTools(ScheduleStore store)
         };
 
     private async Task<string> SaveApprovalAsync(
-        ScheduleEntity schedule,
+        StoredSchedule schedule,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
         var approval = run.ScheduleApproval
             ?? throw new WrongStateException("A job cannot change a schedule. Run this action by itself.");
-        schedule.Approval = JsonSerializer.Serialize(
-            WithGuestsOf(schedule.GetApproval(), approval),
-            ScheduleApprovalJson.Default.ScheduleApproval
+        await store.UpdateAsync(
+            schedule.Id,
+            stored => stored with { Approval = WithGuestsOf(stored.Approval, approval) },
+            cancellationToken
         );
-        await store.SaveNarrowedAsync(schedule, cancellationToken);
         await run.VerifyAsync(async token =>
         {
             var isLimited = SnapshotLimits.FindLimitedArguments(await FindAsync(schedule.Id, token)) is null;
@@ -75,7 +74,7 @@ internal sealed class SnapshotLimitTools(ScheduleStore store)
         return "Limited the snapshots of the schedule. Its next run deletes the old ones.";
     }
 
-    private async Task<ScheduleEntity> FindAsync(string id, CancellationToken cancellationToken) =>
+    private async Task<StoredSchedule> FindAsync(string id, CancellationToken cancellationToken) =>
         await store.FindAsync(id, cancellationToken)
         ?? throw new WrongStateException("The schedule was not found. List the schedules to find its ID.", "id");
 }

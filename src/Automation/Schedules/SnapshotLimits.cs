@@ -21,8 +21,8 @@ internal static class SnapshotLimits
     }
 
     /// <summary>Returns the schedule's arguments with limits, or null if it needs none.</summary>
-    public static string? FindLimitedArguments(ScheduleEntity schedule) =>
+    public static string? FindLimitedArguments(StoredSchedule schedule) =>
         schedule.PausedReason is null && schedule.TryGetTiming() is { IsRecurring: true }
-            ? StoredArguments.Edit(schedule.Tool, schedule.GetApproval().Arguments, AddRetention)
+            ? StoredArguments.Edit(schedule.Tool, schedule.Approval.Arguments, AddRetention)
             : null;
 }

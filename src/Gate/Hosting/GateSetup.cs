@@ -39,6 +39,7 @@ internal static class GateSetup
             .AddSingleton<ProposedFixSource>()
             .AddSingleton<FixApprovals>()
             .AddSingleton<TwoPersonRules>()
+            .AddSingleton<PolicyEditor>()
             .AddSingleton<ApiKeyCallerFactory>()
             .AddSingleton<PassphraseStatusService>()
             .AddSingleton(services => services.GetRequiredService<SafetyKernel>().KeyTurns);

@@ -12,7 +12,9 @@ internal sealed class GuestGrantCleanup(ApiKeyStore keys) : IGuestData
     public async Task<IReadOnlyList<GuestDataItem>> DescribeAsync(
         GuestKey guest,
         CancellationToken cancellationToken
-    ) => (await FindAsync(guest, cancellationToken)).Count == 0 ? [] : [new("API key grants for this guest")];
+    ) => (await keys.ListKeysAsync(cancellationToken)).Any(key => HasGrant(key, GetTarget(guest)))
+        ? [new("API key grants for this guest")]
+        : [];
 
     public async Task<IEnumerable<GuestMention>> ListSettingsAsync(
         string cluster,
@@ -27,27 +29,27 @@ internal sealed class GuestGrantCleanup(ApiKeyStore keys) : IGuestData
     public Task RevokeAsync(GuestKey guest, CancellationToken cancellationToken) =>
         DeleteAsync(guest, cancellationToken);
 
-    public async Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken)
-    {
-        var target = GetTarget(guest);
-        foreach (var key in await FindAsync(guest, cancellationToken))
-        {
-            var permissions = ApiKeyCallerFactory.GetPermissions(key);
-            var grants = permissions
-                .Grants.Select(grant => grant with { Targets = [.. grant.Targets.Where(other => other != target)] })
-                .Where(grant => grant.Targets.Count > 0);
-            var rights = ApiKeyCallerFactory.Serialize(permissions with { Grants = [.. grants] });
-            await keys.SetRightsAsync(key.Id, rights, cancellationToken);
-        }
-    }
+    public Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken) =>
+        keys.UpdateRightsAsync(key => RemoveTarget(key, GetTarget(guest)), cancellationToken);
 
     private static Target GetTarget(GuestKey guest) =>
         new(guest.Cluster, Kind.Guest, guest.Vmid.ToString(CultureInfo.InvariantCulture));
 
-    private async Task<List<ApiKey>> FindAsync(GuestKey guest, CancellationToken cancellationToken) =>
-        [
-            .. (await keys.ListKeysAsync(cancellationToken)).Where(key =>
-                ApiKeyCallerFactory.GetPermissions(key).Grants.Any(grant => grant.Targets.Contains(GetTarget(guest)))
-            ),
-        ];
+    private static bool HasGrant(ApiKey key, Target target) =>
+        ApiKeyCallerFactory.GetPermissions(key).Grants.Any(grant => grant.Targets.Contains(target));
+
+    /// <summary>Returns the remaining permissions, or null if no grant has the target.</summary>
+    private static string? RemoveTarget(ApiKey key, Target target)
+    {
+        if (!HasGrant(key, target))
+        {
+            return null;
+        }
+
+        var permissions = ApiKeyCallerFactory.GetPermissions(key);
+        var grants = permissions
+            .Grants.Select(grant => grant with { Targets = [.. grant.Targets.Where(other => other != target)] })
+            .Where(grant => grant.Targets.Count > 0);
+        return ApiKeyCallerFactory.Serialize(permissions with { Grants = [.. grants] });
+    }
 }

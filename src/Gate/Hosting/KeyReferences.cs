@@ -45,20 +45,7 @@ internal sealed class KeyReferences(ApiKeyStore keys, OAuthGrantStore apps, OAut
             return;
         }
 
-        foreach (var key in await keys.ListKeysAsync(CancellationToken.None))
-        {
-            var permissions = ApiKeyCallerFactory.GetPermissions(key);
-            var scope = ScopeReferences.Remove(permissions.Scope, removed);
-            if (scope is not null || ListGranted(permissions.Grants).Any(removed.IsSame))
-            {
-                var grants = permissions
-                    .Grants.Select(g => g with { Targets = [.. g.Targets.Where(t => t.Cluster != removed.Id)] })
-                    .Where(grant => grant.Targets.Count > 0);
-                var narrowed = permissions with { Scope = scope ?? permissions.Scope, Grants = [.. grants] };
-                await keys.SetRightsAsync(key.Id, ApiKeyCallerFactory.Serialize(narrowed), CancellationToken.None);
-            }
-        }
-
+        await keys.UpdateRightsAsync(key => RemoveCluster(key, removed), CancellationToken.None);
         foreach (var app in await apps.ListActiveAsync(CancellationToken.None))
         {
             if (ScopeReferences.Remove(GetScope(app), removed) is not null)
@@ -68,7 +55,23 @@ internal sealed class KeyReferences(ApiKeyStore keys, OAuthGrantStore apps, OAut
         }
     }
 
-    private static AccessScope? GetScope(OAuthGrantEntity app) =>
+    /// <summary>Returns the remaining permissions, or null if the key does not name the cluster.</summary>
+    private static string? RemoveCluster(ApiKey key, ReferenceTarget removed)
+    {
+        var permissions = ApiKeyCallerFactory.GetPermissions(key);
+        var scope = ScopeReferences.Remove(permissions.Scope, removed);
+        if (scope is null && !ListGranted(permissions.Grants).Any(removed.IsSame))
+        {
+            return null;
+        }
+
+        var grants = permissions
+            .Grants.Select(g => g with { Targets = [.. g.Targets.Where(t => t.Cluster != removed.Id)] })
+            .Where(grant => grant.Targets.Count > 0);
+        return ApiKeyCallerFactory.Serialize(permissions with { Scope = scope ?? permissions.Scope, Grants = [.. grants] });
+    }
+
+    private static AccessScope? GetScope(OAuthGrantRow app) =>
         ApiKeyCallerFactory.GetPermissions(app.ToApiKey()).Scope;
 
     private static IEnumerable<ReferenceTarget> ListGranted(IReadOnlyList<Grant>? grants) =>

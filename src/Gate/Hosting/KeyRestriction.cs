@@ -1,42 +1,41 @@
 using Jarvis.Platform.Auth;
-using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Gate.Hosting;
 
 /// <summary>Lowers the stored permissions of API keys and connected apps with those of their owner.</summary>
 internal sealed class KeyRestriction : IDelegatedAccess
 {
-    public IReadOnlyList<string> RestrictRows(AppDbContext context, AccessChange change)
+    public IReadOnlyList<string> RestrictRows(SqliteConnection connection, AccessChange change)
     {
         var user = change.User;
-        var keys = context.Set<ApiKeyEntity>().Where(e => e.Owner == user);
-        var apps = context.Set<OAuthGrantEntity>().Where(e => e.Owner == user);
+        var keys = ApiKeyStore.ListOwned(connection, user);
+        var apps = OAuthGrantStore.ListOwned(connection, user);
         List<string> effects = [];
         if (change.Role is AccountRole.Device)
         {
-            effects.AddRange(keys.ToList().Select(key => $"revoked the API key {key.Name}"));
-            effects.AddRange(apps.ToList().Select(app => $"revoked the app {app.Name}"));
-            keys.ExecuteDelete();
-            apps.ExecuteDelete();
+            effects.AddRange(keys.Select(key => $"revoked the API key {key.Name}"));
+            effects.AddRange(apps.Select(app => $"revoked the app {app.Name}"));
+            ApiKeyStore.DeleteOwned(connection, user);
+            OAuthGrantStore.DeleteOwned(connection, user);
             return effects;
         }
 
-        foreach (var key in keys.ToList())
+        foreach (var key in keys)
         {
             if (Restrict(key.Rights, change) is { } rights)
             {
-                keys.Where(e => e.Id == key.Id).ExecuteUpdate(s => s.SetProperty(e => e.Rights, rights));
+                ApiKeyStore.SetRights(connection, key.Id, rights);
                 effects.Add($"restricted the API key {key.Name}");
             }
         }
 
-        foreach (var app in apps.ToList())
+        foreach (var app in apps)
         {
             if (Restrict(app.Rights, change) is { } rights)
             {
-                apps.Where(e => e.Id == app.Id).ExecuteUpdate(s => s.SetProperty(e => e.Rights, rights));
+                OAuthGrantStore.SetRights(connection, app.Id, rights);
                 effects.Add($"restricted the app {app.Name}");
             }
         }

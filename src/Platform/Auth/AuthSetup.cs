@@ -34,7 +34,7 @@ public static class AuthSetup
         services
             .AddSingleton<AccountDataCleaner>()
             .AddSingleton<AccountStore>()
-            .AddSingleton<SignInPolicyStore>()
+            .AddDocuments(StoredSignInPolicy.Kind)
             .AddSingleton<SessionStore>()
             .AddSingleton<ApiKeyStore>()
             .AddAccountData<WallTokenStore>()

@@ -1,6 +1,7 @@
 using Jarvis.Assistant.Chat;
 using Jarvis.Integrations.Notifications;
 using Jarvis.Platform.Auth;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Messaging;
@@ -10,14 +11,14 @@ internal static class MessagingSetup
 {
     public static IHostApplicationBuilder AddMessaging(this IHostApplicationBuilder builder)
     {
-        builder.AddPersonalTable<PromptEntity>();
         TelegramMessenger.AddHttpClients(builder.Services);
         builder
             .Services.AddSingleton<IMessenger, TelegramMessenger>()
-            .AddSingleton<MessengerStore>()
+            .AddConnections(MessengerSettings.Kind)
             .AddSingleton<MessengerConnection>()
-            .AddSingleton<MessengerSettingsService>()
+            .AddSingleton<MessengerSettingsEditor>()
             .AddSingleton<OutputSignal>()
+            .AddSingleton<HandledUpdateStore>()
             .AddSingleton<UpdateDispatcher>()
             .AddAccountData<MessengerLinkStore>()
             .AddSingleton<LinkService>()
@@ -26,6 +27,7 @@ internal static class MessagingSetup
             .AddSingleton<ConversationRelay>()
             .AddSingleton<MetricChartFactory>()
             .AddSingleton<PromptStore>()
+            .AddPersonalTable("DELETE FROM messenger_prompts WHERE user_name = @userName")
             .AddSingleton<IPlanDelivery>(services => services.GetRequiredService<PromptStore>())
             .AddSingleton<ButtonSelector>()
             .AddSingleton<PromptSender>()

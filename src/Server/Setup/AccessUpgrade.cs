@@ -2,7 +2,6 @@ using Jarvis.Maintenance.Apps;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
-using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Setup;
 
@@ -11,9 +10,9 @@ namespace Jarvis.Server.Setup;
 /// log tells an administrator's choice from a value that an upgrade wrote. Until then, the stricter value applies.
 /// </summary>
 internal sealed class AccessUpgrade(
-    AppDb db,
     EventLog events,
-    AppDiscoveryStore discovery,
+    Documents<StoredSignInPolicy> signInPolicies,
+    Documents<StoredAppDiscovery> discovery,
     AccountStore accounts,
     WallTokenStore wallTokens,
     WallTokenService wallService,
@@ -21,8 +20,6 @@ internal sealed class AccessUpgrade(
     WorkerSupervisor supervisor
 ) : Worker(supervisor, "data upgrade")
 {
-    /// <summary>The migration sets this field where it closes app logs. The next save removes it.</summary>
-    private const string ClosedLogsMarker = "\"logsWereOpen\":";
     private static readonly TimeSpan MaxEventDelay = TimeSpan.FromSeconds(10);
 
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -41,14 +38,12 @@ internal sealed class AccessUpgrade(
 
     private async Task ConfirmSignInPolicyAsync(CancellationToken cancellationToken)
     {
-        var isUnconfirmed = await db.ReadAsync(
-            context => context.Set<SignInPolicyEntity>().Any(row => !row.IsChosen),
-            cancellationToken
-        );
+        var isUnconfirmed = (await signInPolicies.GetAsync(cancellationToken)).WasOff;
         if (isUnconfirmed && await events.ReadAfterAsync(0, "auth.policy-changed", 1, cancellationToken) is not [])
         {
-            await db.WriteAsync(
-                context => context.Set<SignInPolicyEntity>().ExecuteUpdate(s => s.SetProperty(e => e.IsChosen, true)),
+            await signInPolicies.UpdateAsync(
+                "",
+                policy => policy.WasOff ? new(RequireRecentSignIn: false) : policy,
                 cancellationToken
             );
         }
@@ -56,17 +51,18 @@ internal sealed class AccessUpgrade(
 
     private async Task ReopenAppLogsAsync(CancellationToken cancellationToken)
     {
-        var rows = await db.ReadAsync(context => context.Set<AppDiscoveryEntity>().ToList(), cancellationToken);
-        foreach (var row in rows.Where(row => row.Json.Contains(ClosedLogsMarker, StringComparison.Ordinal)))
+        foreach (var row in (await discovery.ListAsync(cancellationToken)).Where(row => row.LogsWereOpen))
         {
             var saves = await events.ReadAfterAsync(0, "app.settings", EventQuery.MaxLimit, cancellationToken);
             var values = saves.Where(save => save.Event.Cluster == row.Cluster).Select(ReadLogAccess).ToList();
 
             // A save from before the setting existed shows that an upgrade opened them, unless they were closed since.
             var wasChosen = !values.Contains(null) || values.Contains(false);
-            await discovery.LoadAsync(cancellationToken);
-            var settings = discovery.Get(row.Cluster) with { LogsForViewers = wasChosen };
-            await discovery.SaveAsync(row.Cluster, settings, cancellationToken);
+            await discovery.UpdateAsync(
+                row.Cluster,
+                stored => stored.LogsWereOpen ? new(stored.Cluster, stored.Settings with { LogsForViewers = wasChosen }) : stored,
+                cancellationToken
+            );
         }
     }
 

@@ -2,6 +2,7 @@ using System.Data.Common;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Microsoft.Extensions.Options;
 
@@ -10,7 +11,8 @@ namespace Jarvis.Server.Setup;
 /// <summary>Reports the progress of the first-run setup wizard and records its completion.</summary>
 internal sealed class SetupWizard(
     SetupLink link,
-    SetupStore store,
+    Documents<SetupCompletion> completions,
+    TimeProvider time,
     IEnumerable<SetupStep> steps,
     AdminPasswordFile adminPassword,
     IReadOnlyList<ClusterOptions> configuredClusters,
@@ -37,7 +39,7 @@ internal sealed class SetupWizard(
                 views.Add(new(step.Id, step.Title, await step.IsDoneAsync(cancellationToken), step.Required));
             }
 
-            return new(needsAdmin, ShouldOffer && !await store.IsFinishedAsync(cancellationToken), views);
+            return new(needsAdmin, ShouldOffer && await completions.FindAsync("", cancellationToken) is null, views);
         }
         catch (DbException)
         {
@@ -47,7 +49,10 @@ internal sealed class SetupWizard(
 
     public async Task FinishAsync(CurrentUser user, CancellationToken cancellationToken)
     {
-        await store.FinishAsync(user.Name, cancellationToken);
+        await completions.Db.WriteAsync(
+            connection => completions.Save(connection, completions.Find(connection) ?? new(time.GetUtcNow(), user.Name)),
+            cancellationToken
+        );
         recoveryKey.StartReminder();
         events.PostUserEvent("setup.finished", Severity.Info, user.Name, $"{user.Name} finished setup");
     }

@@ -8,7 +8,7 @@ public static class WizardSetup
     {
         var services = builder.Services;
         services.AddOptions<SetupOptions>().BindConfiguration("Setup");
-        services.AddSingleton<SetupStore>().AddSingleton<SetupWizard>();
+        services.AddDocuments(SetupCompletion.Kind).AddSingleton<SetupWizard>();
         services.AddWorker<SetupLink>().AddWorker<AccessUpgrade>();
         foreach (var step in ServerTypes.GetSubclasses<SetupStep>())
         {

@@ -1,7 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Dapper;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Assistant.Chat;
@@ -80,24 +81,6 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     private const int MaxUnprocessed = 20;
     private const int MaxExportedLines = 10_000;
 
-    // These queries run before the first token of every answer.
-    private static readonly Func<AppDbContext, string, ConversationEntity?> FindQuery = EF.CompileQuery(
-        (AppDbContext context, string id) => context.Set<ConversationEntity>().SingleOrDefault(e => e.Id == id)
-    );
-    private static readonly Func<AppDbContext, string, int, IEnumerable<HistoryLine>> HistoryQuery = EF.CompileQuery(
-        (AppDbContext context, string id, int after) =>
-            context
-                .Set<ChatLineEntity>()
-                .Where(e => e.ConversationId == id && e.Number > after)
-                .OrderByDescending(e => e.Number)
-                .Take(MaxLines)
-                .Select(e => new HistoryLine(e.Number, e.Role, e.Provider, ParseMessages(e.MessagesJson)))
-    );
-    private static readonly Func<AppDbContext, string, int?> LastLineQuery = EF.CompileQuery(
-        (AppDbContext context, string id) =>
-            context.Set<ChatLineEntity>().Where(e => e.ConversationId == id).Max(e => (int?)e.Number)
-    );
-
     /// <summary>
     /// Lists a user's conversations, newest first. With search text, lists only those that contain it.
     /// </summary>
@@ -107,27 +90,16 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<ChatSession>>(
-            context =>
-            {
-                var chats = context.Set<ConversationEntity>().Where(e => e.UserName == userName);
-                if (!string.IsNullOrEmpty(searchText))
-                {
-                    var pattern = $"%{EscapeLike(searchText)}%";
-                    chats = chats.Where(chat =>
-                        EF.Functions.Like(chat.Title, pattern, "\\")
-                        || context
-                            .Set<ChatLineEntity>()
-                            .Any(line => line.ConversationId == chat.Id && EF.Functions.Like(line.Text, pattern, "\\"))
-                    );
-                }
-
-                return chats
-                    .OrderByDescending(e => e.UsedAt)
-                    .ThenByDescending(e => e.Id)
-                    .Take(MaxConversationsPerUser)
-                    .Select(e => new ChatSession(e.Id, e.Title, e.StartedAt, e.UsedAt))
-                    .ToList();
-            },
+            connection =>
+                connection.Query<ChatSession>(
+                    """
+                    SELECT id, title, started_at, used_at FROM chats
+                    WHERE person = @userName AND (@pattern IS NULL OR title LIKE @pattern ESCAPE '\'
+                        OR EXISTS (SELECT 1 FROM chat_lines WHERE chat = chats.id AND text LIKE @pattern ESCAPE '\'))
+                    ORDER BY used_at DESC, id DESC LIMIT @limit
+                    """,
+                    new { userName, pattern = ToLikePattern(searchText), limit = MaxConversationsPerUser }
+                ).ToList(),
             cancellationToken
         );
 
@@ -141,28 +113,21 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<ChatLine>?>(
-            context =>
+            connection =>
             {
-                if (!IsOwnedBy(context, userName, id))
+                if (!IsOwnedBy(connection, userName, id))
                 {
                     return null;
                 }
 
-                var lines = Lines(context, id)
-                    .OrderByDescending(e => e.Number)
-                    .Take(all ? MaxExportedLines : MaxLines)
-                    .Select(e => new ChatLine(
-                        e.Number,
-                        e.Role,
-                        e.Text,
-                        e.At,
-                        e.Provider,
-                        ParseTools(e.ToolsJson),
-                        ParseDetails(e.DetailsJson)
-                    ))
-                    .ToList();
-                lines.Reverse();
-                return lines;
+                var rows = connection.Query<ChatLineRow>(
+                    """
+                    SELECT number, role, text, at, provider, tools, details FROM chat_lines
+                    WHERE chat = @id ORDER BY number DESC LIMIT @limit
+                    """,
+                    new { id, limit = all ? MaxExportedLines : MaxLines }
+                );
+                return [.. rows.Select(ToChatLine).Reverse()];
             },
             cancellationToken
         );
@@ -174,18 +139,25 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<ConversationHistory?>(
-            context =>
+            connection =>
             {
-                if (FindQuery(context, id) is not { } chat || chat.UserName != userName)
+                if (Find(connection, id) is not { } chat || chat.Person != userName)
                 {
                     return null;
                 }
 
-                List<HistoryLine> lines = [.. HistoryQuery(context, id, chat.SummaryLine).Reverse()];
+                var rows = connection.Query<HistoryLineRow>(
+                    """
+                    SELECT number, role, provider, messages FROM chat_lines
+                    WHERE chat = @id AND number > @SummaryLine ORDER BY number DESC LIMIT @limit
+                    """,
+                    new { id, chat.SummaryLine, limit = MaxLines }
+                );
+                List<HistoryLine> lines = [.. rows.Select(ToHistoryLine).Reverse()];
                 var lastOmitted = lines.Count < MaxLines ? chat.SummaryLine : lines[0].Number - 1;
                 return new(chat.Summary, lines, chat.Tainted)
                 {
-                    EarlierCalls = lastOmitted == 0 ? [] : ListCalls(context, id, lastOmitted),
+                    EarlierCalls = lastOmitted == 0 ? [] : ListCalls(connection, id, lastOmitted),
                 };
             },
             cancellationToken
@@ -197,11 +169,11 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     /// </summary>
     public Task SaveSummaryAsync(string id, int line, string summary, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context
-                    .Set<ConversationEntity>()
-                    .Where(e => e.Id == id && e.SummaryLine < line)
-                    .ExecuteUpdate(s => s.SetProperty(e => e.Summary, summary).SetProperty(e => e.SummaryLine, line)),
+            connection =>
+                connection.Execute(
+                    "UPDATE chats SET summary = @summary, summary_line = @line WHERE id = @id AND summary_line < @line",
+                    new { id, line, summary }
+                ),
             cancellationToken
         );
 
@@ -214,28 +186,23 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<(string, string, ChatToolLine)>>(
-            context =>
+            connection =>
             {
-                var lines =
-                    from line in context.Set<ChatLineEntity>()
-                    join chat in context.Set<ConversationEntity>() on line.ConversationId equals chat.Id
-                    where
-                        line.Role == "assistant"
-                        && line.At >= since
-                        && (line.ToolsJson!.Contains("\"Running\"") || line.ToolsJson.Contains("\"AwaitingApproval\""))
-                    orderby line.At descending
-                    select new
-                    {
-                        chat.Id,
-                        chat.UserName,
-                        line.ToolsJson,
-                    };
+                var lines = connection.Query<ChatCallsRow>(
+                    """
+                    SELECT chats.id, person, tools FROM chat_lines JOIN chats ON chats.id = chat
+                    WHERE role = 'assistant' AND at >= @since
+                        AND (instr(tools, '"Running"') > 0 OR instr(tools, '"AwaitingApproval"') > 0)
+                    ORDER BY at DESC LIMIT @limit
+                    """,
+                    new { since, limit = MaxLines }
+                );
                 return
                 [
-                    .. from line in lines.Take(MaxLines).ToList()
-                    from call in ParseTools(line.ToolsJson)
-                    where call.IsOpen && !HasOutcome(context, line.Id, call.ApprovalId ?? call.AuditId!)
-                    select (line.Id, line.UserName, call),
+                    .. from line in lines
+                    from call in ParseTools(line.Tools)
+                    where call.IsOpen && !HasOutcome(connection, line.Id, call.ApprovalId ?? call.AuditId!)
+                    select (line.Id, line.Person, call),
                 ];
             },
             cancellationToken
@@ -247,28 +214,25 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<(string, string)>>(
-            context =>
+            connection =>
             {
-                var chats =
-                    from chat in context.Set<ConversationEntity>()
-                    where
-                        chat.UsedAt >= since
-                        && context
-                            .Set<ChatLineEntity>()
-                            .Where(e => e.ConversationId == chat.Id && e.Role != "assistant")
-                            .OrderByDescending(e => e.Number)
-                            .Select(e => e.Role)
-                            .FirstOrDefault() == "outcome"
-                    orderby chat.UsedAt descending
-                    select new { chat.Id, chat.UserName };
-                return [.. chats.Take(MaxLines).AsEnumerable().Select(chat => (chat.Id, chat.UserName))];
+                var chats = connection.Query<ConversationOwnerRow>(
+                    """
+                    SELECT id, person FROM chats
+                    WHERE used_at >= @since AND 'outcome' =
+                        (SELECT role FROM chat_lines WHERE chat = chats.id AND role <> 'assistant' ORDER BY number DESC LIMIT 1)
+                    ORDER BY used_at DESC LIMIT @limit
+                    """,
+                    new { since, limit = MaxLines }
+                );
+                return [.. chats.Select(chat => (chat.Id, chat.Person))];
             },
             cancellationToken
         );
 
     /// <summary>Whether the outcome of this call or approval has been posted to the conversation.</summary>
     public Task<bool> HasOutcomeAsync(string id, string call, CancellationToken cancellationToken) =>
-        db.ReadAsync(context => HasOutcome(context, id, call), cancellationToken);
+        db.ReadAsync(connection => HasOutcome(connection, id, call), cancellationToken);
 
     /// <summary>
     /// Returns conversations with unprocessed lines that are idle or have reached the line threshold.
@@ -279,44 +243,38 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<UnprocessedConversation>>(
-            context =>
-            {
-                var unprocessed =
-                    from chat in context.Set<ConversationEntity>()
-                    let last = context
-                        .Set<ChatLineEntity>()
-                        .Where(e => e.ConversationId == chat.Id)
-                        .Max(e => (int?)e.Number)
-                        ?? 0
-                    where
-                        last > chat.ProcessedLine
-                        && (chat.UsedAt <= idleSince || last - chat.ProcessedLine >= lineThreshold)
-                    orderby chat.UsedAt descending
-                    select new UnprocessedConversation(chat.Id, chat.UserName, chat.Tainted, last);
-                return unprocessed.Take(MaxUnprocessed).ToList();
-            },
+            connection =>
+                connection.Query<UnprocessedConversation>(
+                    """
+                    SELECT id, person AS user_name, tainted, last_line
+                    FROM (SELECT *, coalesce((SELECT max(number) FROM chat_lines WHERE chat = chats.id), 0) AS last_line FROM chats)
+                    WHERE last_line > noted AND (used_at <= @idleSince OR last_line - noted >= @lineThreshold)
+                    ORDER BY used_at DESC LIMIT @limit
+                    """,
+                    new { idleSince, lineThreshold, limit = MaxUnprocessed }
+                ).ToList(),
             cancellationToken
         );
 
     /// <summary>Records that memory extraction has processed the conversation up to this line.</summary>
     public Task MarkProcessedAsync(string id, int line, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context
-                    .Set<ConversationEntity>()
-                    .Where(e => e.Id == id)
-                    .ExecuteUpdate(s => s.SetProperty(e => e.ProcessedLine, line)),
+            connection =>
+                connection.Execute(
+                    "UPDATE chats SET noted = @line WHERE id = @id",
+                    new { id, line }
+                ),
             cancellationToken
         );
 
     /// <summary>Permanently marks the conversation as containing untrusted text.</summary>
     public Task MarkTaintedAsync(string id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context
-                    .Set<ConversationEntity>()
-                    .Where(e => e.Id == id)
-                    .ExecuteUpdate(s => s.SetProperty(e => e.Tainted, true)),
+            connection =>
+                connection.Execute(
+                    "UPDATE chats SET tainted = 1 WHERE id = @id",
+                    new { id }
+                ),
             cancellationToken
         );
 
@@ -325,7 +283,7 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     /// </summary>
     public Task<int?> GetLastUserLineAsync(string userName, string id, CancellationToken cancellationToken) =>
         db.ReadAsync<int?>(
-            context => IsOwnedBy(context, userName, id) ? GetLastUserLine(context, id) : null,
+            connection => IsOwnedBy(connection, userName, id) ? GetLastUserLine(connection, id) : null,
             cancellationToken
         );
 
@@ -335,26 +293,21 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     /// </summary>
     public Task<bool> TruncateAsync(string userName, string id, int line, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                if (
-                    FindQuery(context, id) is not { } chat
-                    || chat.UserName != userName
-                    || GetLastUserLine(context, id) != line
-                )
+                if (!IsOwnedBy(connection, userName, id) || GetLastUserLine(connection, id) != line)
                 {
                     return false;
                 }
 
-                Lines(context, id).Where(e => e.Number >= line).ExecuteDelete();
-                chat.ProcessedLine = Math.Min(chat.ProcessedLine, line - 1);
-                if (chat.SummaryLine >= line)
-                {
-                    chat.Summary = null;
-                    chat.SummaryLine = 0;
-                }
-
-                context.Save(chat);
+                connection.Execute(
+                    """
+                    DELETE FROM chat_lines WHERE chat = @id AND number >= @line;
+                    UPDATE chats SET noted = min(noted, @line - 1) WHERE id = @id;
+                    UPDATE chats SET summary = NULL, summary_line = 0 WHERE id = @id AND summary_line >= @line
+                    """,
+                    new { id, line }
+                );
                 return true;
             },
             cancellationToken
@@ -363,28 +316,26 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     /// <summary>Returns false if the user has no such conversation.</summary>
     public Task<bool> RenameAsync(string userName, string id, string title, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context
-                    .Set<ConversationEntity>()
-                    .Where(e => e.Id == id && e.UserName == userName)
-                    .ExecuteUpdate(s => s.SetProperty(e => e.Title, ToTitle(title))) > 0,
+            connection =>
+                connection.Execute(
+                    "UPDATE chats SET title = @title WHERE id = @id AND person = @userName",
+                    new { id, userName, title = ToTitle(title) }
+                ) > 0,
             cancellationToken
         );
 
     /// <summary>Returns the owner's user name, or null if the conversation does not exist.</summary>
     public Task<string?> GetOwnerAsync(string id, CancellationToken cancellationToken) =>
-        db.ReadAsync(context => FindQuery(context, id)?.UserName, cancellationToken);
+        db.ReadAsync(connection => Find(connection, id)?.Person, cancellationToken);
 
     /// <summary>Returns the users who have chatted since a given time.</summary>
     public Task<IReadOnlyList<string>> GetActiveUsersAsync(DateTimeOffset since, CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<string>>(
-            context =>
-                context
-                    .Set<ConversationEntity>()
-                    .Where(e => e.UsedAt >= since)
-                    .Select(e => e.UserName)
-                    .Distinct()
-                    .ToList(),
+            connection =>
+                connection.Query<string>(
+                    "SELECT DISTINCT person FROM chats WHERE used_at >= @since",
+                    new { since }
+                ).ToList(),
             cancellationToken
         );
 
@@ -395,27 +346,24 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     public Task<string> CreateAsync(string userName, string text, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        var chat = new ConversationEntity
-        {
-            Id = Guid.CreateVersion7(now).ToString("N"),
-            UserName = userName,
-            Title = ToTitle(text),
-            StartedAt = now,
-            UsedAt = now,
-        };
+        var id = Guid.CreateVersion7(now).ToString("N");
+        var title = ToTitle(text);
         return db.WriteAsync(
-            context =>
+            connection =>
             {
                 // The database deletes their lines.
-                context
-                    .Set<ConversationEntity>()
-                    .Where(e => e.UserName == userName)
-                    .OrderByDescending(e => e.UsedAt)
-                    .ThenByDescending(e => e.Id)
-                    .Skip(MaxConversationsPerUser - 1)
-                    .ExecuteDelete();
-                context.Insert(chat);
-                return chat.Id;
+                connection.Execute(
+                    """
+                    DELETE FROM chats WHERE id IN (
+                        SELECT id FROM chats WHERE person = @userName ORDER BY used_at DESC, id DESC LIMIT -1 OFFSET @kept)
+                    """,
+                    new { userName, kept = MaxConversationsPerUser - 1 }
+                );
+                connection.Execute(
+                    "INSERT INTO chats (id, person, title, started_at, used_at) VALUES (@id, @userName, @title, @now, @now)",
+                    new { id, userName, title, now }
+                );
+                return id;
             },
             cancellationToken
         );
@@ -425,23 +373,26 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     public Task AddAsync(string id, IReadOnlyList<NewChatLine> lines, CancellationToken cancellationToken)
     {
         // Serialize outside the transaction, which blocks other writers.
-        var rows = lines.Select(line => ToEntity(id, line)).ToList();
+        var rows = lines.Select(ToRow).ToList();
         return db.WriteAsync(
-            context =>
+            connection =>
             {
-                if (FindQuery(context, id) is not { } chat)
+                var now = time.GetUtcNow();
+                if (connection.Execute("UPDATE chats SET used_at = @now WHERE id = @id", new { id, now }) == 0)
                 {
                     return;
                 }
 
-                chat.UsedAt = time.GetUtcNow();
-                context.Save(chat);
-                var number = LastLineQuery(context, id) ?? 0;
                 foreach (var row in rows)
                 {
-                    row.Number = ++number;
-                    row.At = chat.UsedAt;
-                    context.Insert(row);
+                    connection.Execute(
+                        """
+                        INSERT INTO chat_lines (chat, number, role, text, at, provider, tools, messages, details)
+                        VALUES (@id, (SELECT coalesce(max(number), 0) + 1 FROM chat_lines WHERE chat = @id),
+                            @Role, @Text, @now, @Provider, @Tools, @Messages, @Details)
+                        """,
+                        new { id, row.Role, row.Text, now, row.Provider, row.Tools, row.Messages, row.Details }
+                    );
                 }
             },
             cancellationToken
@@ -451,13 +402,15 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     /// <summary>Returns false if the user has no such conversation.</summary>
     public Task<bool> DeleteAsync(string userName, string id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context.Set<ConversationEntity>().Where(e => e.Id == id && e.UserName == userName).ExecuteDelete() > 0,
+            connection => connection.Execute("DELETE FROM chats WHERE id = @id AND person = @userName", new { id, userName }) > 0,
             cancellationToken
         );
 
     private static string ToTitle(string text) =>
         Jarvis.Safety.PlainText.Shown(text.ReplaceLineEndings(" ").Trim(), MaxTitleLength);
+
+    private static string? ToLikePattern(string? searchText) =>
+        string.IsNullOrEmpty(searchText) ? null : $"%{EscapeLike(searchText)}%";
 
     private static string EscapeLike(string searchText) =>
         searchText
@@ -465,47 +418,51 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
             .Replace("%", "\\%", StringComparison.Ordinal)
             .Replace("_", "\\_", StringComparison.Ordinal);
 
-    private static bool IsOwnedBy(AppDbContext context, string userName, string id) =>
-        FindQuery(context, id)?.UserName == userName;
+    private static ConversationRow? Find(SqliteConnection connection, string id) =>
+        connection.QueryFirstOrDefault<ConversationRow>(
+            "SELECT person, summary, summary_line, tainted FROM chats WHERE id = @id",
+            new { id }
+        );
 
-    private static int GetLastUserLine(AppDbContext context, string id) =>
-        Lines(context, id).Where(e => e.Role == "user").Max(e => (int?)e.Number) ?? 0;
+    private static bool IsOwnedBy(SqliteConnection connection, string userName, string id) =>
+        Find(connection, id)?.Person == userName;
 
-    private static bool HasOutcome(AppDbContext context, string id, string call)
-    {
-        var quotedCall = $"\"{call}\"";
-        return Lines(context, id).Any(e => e.Role == "outcome" && e.ToolsJson!.Contains(quotedCall));
-    }
+    private static int GetLastUserLine(SqliteConnection connection, string id) =>
+        connection.ExecuteScalar<int>(
+            "SELECT coalesce(max(number), 0) FROM chat_lines WHERE chat = @id AND role = 'user'",
+            new { id }
+        );
 
-    private static IQueryable<ChatLineEntity> Lines(AppDbContext context, string id) =>
-        context.Set<ChatLineEntity>().Where(e => e.ConversationId == id);
+    private static bool HasOutcome(SqliteConnection connection, string id, string call) =>
+        connection.ExecuteScalar<bool>(
+            "SELECT EXISTS (SELECT 1 FROM chat_lines WHERE chat = @id AND role = 'outcome' AND instr(tools, @quotedCall) > 0)",
+            new { id, quotedCall = $"\"{call}\"" }
+        );
 
-    private static ChatLineEntity ToEntity(string id, NewChatLine line) =>
-        new()
-        {
-            ConversationId = id,
-            Role = line.Role,
-            Text = line.Text,
-            Provider = line.Provider,
-            ToolsJson =
-                line.Tools.Count == 0
-                    ? null
-                    : JsonSerializer.Serialize(line.Tools, AgentJson.Default.IReadOnlyListChatToolLine),
-            MessagesJson = JsonSerializer.Serialize(line.Messages, AIJsonUtilities.DefaultOptions),
-            DetailsJson = line.Details is null
-                ? null
-                : JsonSerializer.Serialize(line.Details, AgentJson.Default.ChatDetails),
-        };
+    private static NewChatLineRow ToRow(NewChatLine line) =>
+        new(
+            line.Role,
+            line.Text,
+            line.Provider,
+            line.Tools.Count == 0 ? null : JsonSerializer.Serialize(line.Tools, AgentJson.Default.IReadOnlyListChatToolLine),
+            JsonSerializer.Serialize(line.Messages, AIJsonUtilities.DefaultOptions),
+            line.Details is null ? null : JsonSerializer.Serialize(line.Details, AgentJson.Default.ChatDetails)
+        );
 
-    private static List<ChatToolLine> ListCalls(AppDbContext context, string id, int lastLine) =>
-        [
-            .. context
-                .Set<ChatLineEntity>()
-                .Where(e => e.ConversationId == id && e.Number <= lastLine && e.ToolsJson != null)
-                .Select(e => e.ToolsJson)
-                .AsEnumerable()
-                .SelectMany(ParseTools),
-        ];
+    private static ChatLine ToChatLine(ChatLineRow row) =>
+        new(row.Number, row.Role, row.Text, row.At, row.Provider, ParseTools(row.Tools), ParseDetails(row.Details));
+
+    private static HistoryLine ToHistoryLine(HistoryLineRow row) =>
+        new(row.Number, row.Role, row.Provider, ParseMessages(row.Messages));
+
+    private static List<ChatToolLine> ListCalls(SqliteConnection connection, string id, int lastLine) =>
+        connection
+            .Query<string>(
+                "SELECT tools FROM chat_lines WHERE chat = @id AND number <= @lastLine AND tools IS NOT NULL ORDER BY number",
+                new { id, lastLine }
+            )
+            .SelectMany(ParseTools)
+            .ToList();
 
     private static IReadOnlyList<ChatToolLine> ParseTools(string? json) =>
         json is null ? [] : JsonSerializer.Deserialize(json, AgentJson.Default.IReadOnlyListChatToolLine)!;

@@ -20,7 +20,7 @@ internal static class MemorySetup
             .BindConfiguration(EmbeddingServerOptions.Section)
             .ValidateDataAnnotations()
             .ValidateOnStart();
-        builder.AddPersonalTable<MemoryEntity>();
+        builder.Services.AddPersonalTable("DELETE FROM memories WHERE person = @userName");
         builder
             .Services.AddSingleton<MemoryStore>()
             .AddSingleton(s =>

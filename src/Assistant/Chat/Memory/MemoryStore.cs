@@ -1,13 +1,17 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
+using Dapper;
 using Jarvis.Platform.Core;
 using Jarvis.Safety;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Assistant.Chat;
 
 /// <summary>Stores the assistant's memories. Each memory is private to one user.</summary>
+/// <remarks>
+/// Triggers maintain the full-text index and the change counter. A migration that rebuilds the table must create them again.
+/// </remarks>
 public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeProvider time)
 {
     public const int MaxTextLength = 500;
@@ -15,13 +19,13 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     public const int MaxPerTier = 1_000;
     private const int MaxProposed = 50;
     private const int MaxCachedRows = 3 * MaxPerTier;
+    private const string EntryColumns = "id, tier, text, source, confidence, tainted, proposed, at, expires_at";
+
+    /// <summary>Matches a user's memories that are neither deleted nor expired.</summary>
+    private const string IsActive = "person = @userName AND forgotten_at IS NULL AND (expires_at IS NULL OR expires_at > @now)";
 
     /// <summary>How long a memory that the user deleted can be restored.</summary>
     public static readonly TimeSpan RestoreWindow = TimeSpan.FromDays(1);
-
-    private static readonly Func<AppDbContext, long> ChangeCountQuery = EF.CompileQuery(
-        (AppDbContext context) => context.Set<MemoryChangeCountEntity>().Select(e => e.Count).Single()
-    );
 
     /// <summary>
     /// Each user's rows with the change count at which they were read. Loading the rows takes longer than searching
@@ -49,17 +53,14 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync(
-            context =>
-                context
-                    .Set<MemoryEntity>()
-                    .Where(memory => memory.UserName == userName && memory.Tier == MemoryTier.Conversation)
-                    .Where(memory =>
-                        !context
-                            .Set<ChatLineEntity>()
-                            .Any(line => line.ConversationId == memory.ReplacementKey && line.Provider == provider)
-                    )
-                    .Select(memory => memory.Id)
-                    .ToList(),
+            connection =>
+                connection.Query<long>(
+                    """
+                    SELECT id FROM memories WHERE person = @userName AND tier = @tier
+                        AND NOT EXISTS (SELECT 1 FROM chat_lines WHERE chat = memories.about AND provider = @provider)
+                    """,
+                    new { userName, tier = MemoryTier.Conversation, provider }
+                ).ToList(),
             cancellationToken
         );
 
@@ -73,46 +74,52 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         var now = time.GetUtcNow();
         var proposed = memory.Proposed && !options.Value.AcceptProposals;
         return await db.WriteAsync(
-            context =>
+            connection =>
             {
                 if (memory.ReplacementKey is { } key)
                 {
-                    context
-                        .Set<MemoryEntity>()
-                        .Where(e => e.UserName == memory.UserName && e.Tier == memory.Tier && e.ReplacementKey == key)
-                        .ExecuteDelete();
+                    connection.Execute(
+                        "DELETE FROM memories WHERE person = @UserName AND tier = @Tier AND about = @key",
+                        new { memory.UserName, memory.Tier, key }
+                    );
                 }
-                else if (FindDuplicate(context, memory, text, now) is { } duplicate)
+                else if (FindDuplicate(connection, memory, text, now) is { } duplicate)
                 {
                     // If the user states a proposed fact, the proposal is accepted.
-                    if (duplicate.Proposed && !proposed)
+                    if (!duplicate.Proposed || proposed)
                     {
-                        Accept(duplicate);
-                        duplicate.Tainted = memory.Tainted;
-                        duplicate.Source = memory.Source;
-                        duplicate.Confidence = memory.Confidence;
-                        context.Save(duplicate);
+                        return duplicate;
                     }
 
-                    return ToEntry(duplicate);
+                    connection.Execute(
+                        "UPDATE memories SET tainted = @Tainted, source = @Source, confidence = @Confidence WHERE id = @Id",
+                        new { duplicate.Id, memory.Tainted, memory.Source, memory.Confidence }
+                    );
+                    return Accept(connection, duplicate.Id);
                 }
 
-                EnforceLimit(context, memory, proposed, now);
-                var row = new MemoryEntity
-                {
-                    UserName = memory.UserName,
-                    Tier = memory.Tier,
-                    Text = text,
-                    Source = PlainText.Shown(memory.Source, 200),
-                    Confidence = Math.Clamp(memory.Confidence, 0, 1),
-                    Tainted = memory.Tainted,
-                    Proposed = proposed,
-                    ReplacementKey = memory.ReplacementKey,
-                    At = now,
-                    ExpiresAt = now + GetLifetime(memory.Tier, proposed),
-                };
-                context.Insert(row);
-                return Reload(context, row);
+                EnforceLimit(connection, memory, proposed, now);
+                var id = connection.QuerySingle<long>(
+                    """
+                    INSERT INTO memories (person, tier, text, source, confidence, tainted, proposed, about, at, expires_at)
+                    VALUES (@UserName, @Tier, @text, @source, @confidence, @Tainted, @proposed, @ReplacementKey, @now, @expiresAt)
+                    RETURNING id
+                    """,
+                    new
+                    {
+                        memory.UserName,
+                        memory.Tier,
+                        text,
+                        source = PlainText.Shown(memory.Source, 200),
+                        confidence = Math.Clamp(memory.Confidence, 0, 1),
+                        memory.Tainted,
+                        proposed,
+                        memory.ReplacementKey,
+                        now,
+                        expiresAt = now + GetLifetime(memory.Tier, proposed),
+                    }
+                );
+                return Load(connection, id);
             },
             cancellationToken
         );
@@ -126,30 +133,19 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<MemoryEntry>>(
-            context =>
-                Active(context, userName, time.GetUtcNow())
-                    .Where(e => tier == null || e.Tier == tier)
-                    .OrderByDescending(e => e.Proposed)
-                    .ThenByDescending(e => e.At)
-                    .ThenByDescending(e => e.Id)
-                    .Take(limit)
-                    .Select(e => new MemoryEntry(
-                        e.Id,
-                        e.Tier,
-                        e.Text,
-                        e.Source,
-                        e.Confidence,
-                        e.Tainted,
-                        e.Proposed,
-                        e.At,
-                        e.ExpiresAt
-                    ))
-                    .ToList(),
+            connection =>
+                connection.Query<MemoryEntry>(
+                    $"""
+                    SELECT {EntryColumns} FROM memories WHERE {IsActive} AND (@tier IS NULL OR tier = @tier)
+                    ORDER BY proposed DESC, at DESC, id DESC LIMIT @limit
+                    """,
+                    new { userName, now = time.GetUtcNow(), tier = (int?)tier, limit }
+                ).ToList(),
             cancellationToken
         );
 
     public Task<bool> ExistsAsync(string userName, long id, CancellationToken cancellationToken) =>
-        db.ReadAsync(context => Active(context, userName, time.GetUtcNow()).Any(e => e.Id == id), cancellationToken);
+        db.ReadAsync(connection => FindActive(connection, userName, id) is not null, cancellationToken);
 
     /// <summary>Counts a user's memories by tier.</summary>
     public Task<IReadOnlyDictionary<MemoryTier, int>> CountAsync(
@@ -157,12 +153,12 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyDictionary<MemoryTier, int>>(
-            context =>
+            connection =>
             {
-                var counts = Active(context, userName, time.GetUtcNow())
-                    .GroupBy(e => e.Tier)
-                    .Select(rows => new { Tier = rows.Key, Count = rows.Count() })
-                    .ToDictionary(group => group.Tier, group => group.Count);
+                var counts = connection
+                    .Query<int>($"SELECT tier FROM memories WHERE {IsActive}", new { userName, now = time.GetUtcNow() })
+                    .CountBy(tier => (MemoryTier)tier)
+                    .ToDictionary();
                 return Enum.GetValues<MemoryTier>().ToDictionary(tier => tier, tier => counts.GetValueOrDefault(tier));
             },
             cancellationToken
@@ -175,20 +171,18 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     /// <exception cref="MemoryRefusedException">The text contains a secret or is too long.</exception>
     public Task<MemoryEntry?> EditAsync(string userName, long id, string text, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                if (Active(context, userName, time.GetUtcNow()).SingleOrDefault(e => e.Id == id) is not { } row)
+                if (FindActive(connection, userName, id) is not { } memory)
                 {
                     return null;
                 }
 
-                row.Text = ValidateText(text, row.Tier);
-                row.Embedding = null;
-                row.At = time.GetUtcNow();
-                row.Confidence = 1;
-                Accept(row);
-                context.Save(row);
-                return Reload(context, row);
+                connection.Execute(
+                    "UPDATE memories SET text = @text, vector = NULL, at = @now, confidence = 1 WHERE id = @id",
+                    new { id, text = ValidateText(text, memory.Tier), now = time.GetUtcNow() }
+                );
+                return Accept(connection, id);
             },
             cancellationToken
         );
@@ -196,15 +190,14 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     /// <summary>Accepts a proposed memory. Returns false if the user has no memory with this ID.</summary>
     public Task<bool> AcceptAsync(string userName, long id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                if (Active(context, userName, time.GetUtcNow()).SingleOrDefault(e => e.Id == id) is not { } row)
+                if (FindActive(connection, userName, id) is null)
                 {
                     return false;
                 }
 
-                Accept(row);
-                context.Save(row);
+                Accept(connection, id);
                 return true;
             },
             cancellationToken
@@ -213,45 +206,40 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     /// <summary>Soft-deletes a memory. It can be restored for one day.</summary>
     public Task<bool> DeleteAsync(string userName, long id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-            {
-                var now = time.GetUtcNow();
-                return Active(context, userName, now)
-                        .Where(e => e.Id == id)
-                        .ExecuteUpdate(s => s.SetProperty(e => e.DeletedAt, now)) > 0;
-            },
+            connection =>
+                connection.Execute(
+                    $"UPDATE memories SET forgotten_at = @now WHERE id = @id AND {IsActive}",
+                    new { id, userName, now = time.GetUtcNow() }
+                ) > 0,
             cancellationToken
         );
 
     /// <summary>Restores a soft-deleted memory.</summary>
     public Task<bool> RestoreAsync(string userName, long id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-            {
-                var cutoff = time.GetUtcNow() - RestoreWindow;
-                return context
-                        .Set<MemoryEntity>()
-                        .Where(e => e.Id == id && e.UserName == userName && e.DeletedAt > cutoff)
-                        .ExecuteUpdate(s => s.SetProperty(e => e.DeletedAt, (DateTimeOffset?)null)) > 0;
-            },
+            connection =>
+                connection.Execute(
+                    "UPDATE memories SET forgotten_at = NULL WHERE id = @id AND person = @userName AND forgotten_at > @cutoff",
+                    new { id, userName, cutoff = time.GetUtcNow() - RestoreWindow }
+                ) > 0,
             cancellationToken
         );
 
     /// <summary>Permanently deletes all memories of a user and returns their count.</summary>
     public Task<int> ClearAsync(string userName, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context => context.Set<MemoryEntity>().Where(e => e.UserName == userName).ExecuteDelete(),
+            connection => connection.Execute("DELETE FROM memories WHERE person = @userName", new { userName }),
             cancellationToken
         );
 
     /// <summary>Deletes expired memories, and soft-deleted memories that can no longer be restored.</summary>
     public Task ExpireAsync(CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
                 var now = time.GetUtcNow();
                 var cutoff = now - RestoreWindow;
-                context.Set<MemoryEntity>().Where(e => e.ExpiresAt <= now || e.DeletedAt <= cutoff).ExecuteDelete();
+                connection.Execute("DELETE FROM memories WHERE expires_at <= @now OR forgotten_at <= @cutoff", new { now, cutoff });
             },
             cancellationToken
         );
@@ -262,20 +250,22 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<EmbeddedMemory>>(
-            context =>
+            connection =>
             {
                 // The counter is read before the rows, so that a change in between causes a reload instead of being
                 // missed.
-                var changes = ChangeCountQuery(context);
+                var changes = connection.ExecuteScalar<long>("SELECT count FROM memory_changes");
                 var now = time.GetUtcNow();
                 if (_cache.TryGetValue(userName, out var cached) && cached.Changes == changes)
                 {
                     return cached.Rows.FindAll(r => !(r.Memory.ExpiresAt <= now));
                 }
 
-                var rows = Active(context, userName, now)
-                    .Where(e => !e.Proposed)
-                    .AsEnumerable()
+                var rows = connection
+                    .Query<EmbeddedMemoryRow>(
+                        $"SELECT {EntryColumns}, vector FROM memories WHERE {IsActive} AND NOT proposed",
+                        new { userName, now }
+                    )
                     .Select(ToEmbeddedMemory)
                     .ToList();
                 if (
@@ -298,7 +288,7 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync(
-            context => expressions.Select(expression => SearchIndex(context, expression)).ToList(),
+            connection => expressions.Select(expression => SearchIndex(connection, expression)).ToList(),
             cancellationToken
         );
 
@@ -308,14 +298,14 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<(long, string)>>(
-            context =>
-                context
-                    .Set<MemoryEntity>()
-                    .Where(e => e.Embedding == null)
-                    .OrderBy(e => e.Id)
-                    .Take(limit)
-                    .ToList()
-                    .ConvertAll(row => (row.Id, row.Text)),
+            connection =>
+                connection
+                    .Query<MemoryEntry>(
+                        $"SELECT {EntryColumns} FROM memories WHERE vector IS NULL ORDER BY id LIMIT @limit",
+                        new { limit }
+                    )
+                    .Select(memory => (memory.Id, memory.Text))
+                    .ToList(),
             cancellationToken
         );
 
@@ -325,15 +315,15 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
                 foreach (var (id, text, vector) in rows)
                 {
                     var bytes = MemoryMarshal.AsBytes(vector.AsSpan()).ToArray();
-                    context
-                        .Set<MemoryEntity>()
-                        .Where(e => e.Id == id && e.Text == text)
-                        .ExecuteUpdate(s => s.SetProperty(e => e.Embedding, bytes));
+                    connection.Execute(
+                        "UPDATE memories SET vector = @bytes WHERE id = @id AND text = @text",
+                        new { id, text, bytes = (object)bytes }
+                    );
                 }
             },
             cancellationToken
@@ -373,70 +363,82 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         return tier is MemoryTier.Episodic || proposed ? TimeSpan.FromDays(options.Value.EpisodicDays) : null;
     }
 
-    private static IQueryable<MemoryEntity> Active(AppDbContext context, string userName, DateTimeOffset now) =>
-        context
-            .Set<MemoryEntity>()
-            .Where(e => e.UserName == userName && e.DeletedAt == null && (e.ExpiresAt == null || e.ExpiresAt > now));
+    private MemoryEntry? FindActive(SqliteConnection connection, string userName, long id) =>
+        connection.QueryFirstOrDefault<MemoryEntry>(
+            $"SELECT {EntryColumns} FROM memories WHERE id = @id AND {IsActive}",
+            new { id, userName, now = time.GetUtcNow() }
+        );
 
-    private static MemoryEntity? FindDuplicate(
-        AppDbContext context,
-        NewMemory memory,
-        string text,
-        DateTimeOffset now
-    ) =>
+    private static MemoryEntry? FindDuplicate(SqliteConnection connection, NewMemory memory, string text, DateTimeOffset now) =>
         memory.Tier is MemoryTier.Semantic
-            ? Active(context, memory.UserName, now)
-                .OrderBy(e => e.Id)
-                .FirstOrDefault(e => e.Tier == MemoryTier.Semantic && EF.Functions.Collate(e.Text, "NOCASE") == text)
+            ? connection.QueryFirstOrDefault<MemoryEntry>(
+                $"SELECT {EntryColumns} FROM memories WHERE {IsActive} AND tier = @Tier AND text COLLATE NOCASE = @text ORDER BY id",
+                new { userName = memory.UserName, now, memory.Tier, text }
+            )
             : null;
 
-    private static void Accept(MemoryEntity row)
+    /// <summary>Returns the accepted memory. An accepted fact does not expire.</summary>
+    private static MemoryEntry Accept(SqliteConnection connection, long id)
     {
-        row.Proposed = false;
-        if (row.Tier is MemoryTier.Semantic)
-        {
-            row.ExpiresAt = null;
-        }
+        connection.Execute(
+            "UPDATE memories SET proposed = 0, expires_at = iif(tier = @facts, NULL, expires_at) WHERE id = @id",
+            new { id, facts = MemoryTier.Semantic }
+        );
+        return Load(connection, id);
     }
 
     // Facts are never evicted automatically. For entries that expire anyway, the oldest is evicted.
-    private static void EnforceLimit(AppDbContext context, NewMemory memory, bool proposed, DateTimeOffset now)
+    private static void EnforceLimit(SqliteConnection connection, NewMemory memory, bool proposed, DateTimeOffset now)
     {
         var limit = proposed ? MaxProposed : MaxPerTier;
-        var rows = Active(context, memory.UserName, now).Where(e => e.Tier == memory.Tier && e.Proposed == proposed);
-        if (rows.Count() < limit)
-        {
-            return;
-        }
-
-        if (memory.Tier is MemoryTier.Semantic && !proposed)
+        var excess = connection
+            .Query<long>(
+                $"""
+                SELECT id FROM memories WHERE {IsActive} AND tier = @Tier AND proposed = @proposed
+                ORDER BY id DESC LIMIT -1 OFFSET @kept
+                """,
+                new { userName = memory.UserName, now, memory.Tier, proposed, kept = limit - 1 }
+            )
+            .ToList();
+        if (excess.Count > 0 && memory.Tier is MemoryTier.Semantic && !proposed)
         {
             throw new MemoryRefusedException(
                 $"The limit of {MaxPerTier:N0} saved facts is reached. Delete some first."
             );
         }
 
-        rows.OrderByDescending(e => e.Id).Skip(limit - 1).ExecuteDelete();
+        foreach (var id in excess)
+        {
+            connection.Execute("DELETE FROM memories WHERE id = @id", new { id });
+        }
     }
 
-    // EF Core cannot translate a full-text match.
-    private static List<long> SearchIndex(AppDbContext context, string expression) =>
-        [
-            .. context.Database.SqlQuery<long>(
-                $"SELECT rowid AS Value FROM memory_words WHERE memory_words MATCH {expression}"
-            ),
-        ];
+    private static List<long> SearchIndex(SqliteConnection connection, string expression) =>
+        connection.Query<long>("SELECT rowid FROM memory_words WHERE memory_words MATCH @expression", new { expression }).ToList();
 
-    /// <summary>Returns a saved memory as later reads do, with its times truncated to milliseconds.</summary>
-    private static MemoryEntry Reload(AppDbContext context, MemoryEntity row) =>
-        ToEntry(context.Find<MemoryEntity>(row.Id)!);
+    private static MemoryEntry Load(SqliteConnection connection, long id) =>
+        connection.QuerySingle<MemoryEntry>($"SELECT {EntryColumns} FROM memories WHERE id = @id", new { id });
 
-    private static MemoryEntry ToEntry(MemoryEntity row) =>
-        new(row.Id, row.Tier, row.Text, row.Source, row.Confidence, row.Tainted, row.Proposed, row.At, row.ExpiresAt);
-
-    private static EmbeddedMemory ToEmbeddedMemory(MemoryEntity row) =>
-        new(ToEntry(row), row.Embedding is null ? null : MemoryMarshal.Cast<byte, float>(row.Embedding).ToArray());
+    private static EmbeddedMemory ToEmbeddedMemory(EmbeddedMemoryRow row) =>
+        new(
+            new(row.Id, row.Tier, row.Text, row.Source, row.Confidence, row.Tainted, row.Proposed, row.At, row.ExpiresAt),
+            row.Vector is null ? null : MemoryMarshal.Cast<byte, float>(row.Vector).ToArray()
+        );
 }
+
+/// <summary>The columns of a <see cref="MemoryEntry"/>, and its embedding as 32-bit floats.</summary>
+internal sealed record EmbeddedMemoryRow(
+    long Id,
+    MemoryTier Tier,
+    string Text,
+    string Source,
+    double Confidence,
+    bool Tainted,
+    bool Proposed,
+    DateTimeOffset At,
+    DateTimeOffset? ExpiresAt,
+    byte[]? Vector
+);
 
 /// <summary>A memory with its embedding, which is null until it has been computed.</summary>
 internal sealed record EmbeddedMemory(MemoryEntry Memory, float[]? Embedding);

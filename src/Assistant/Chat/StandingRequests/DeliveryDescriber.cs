@@ -8,7 +8,7 @@ namespace Jarvis.Assistant.Chat;
 internal sealed class DeliveryDescriber(PersonalMessagePublisher publisher)
 {
     public async Task<string> DescribeAsync(
-        StandingRequestEntity request,
+        StandingRequest request,
         Caller caller,
         CancellationToken cancellationToken
     )

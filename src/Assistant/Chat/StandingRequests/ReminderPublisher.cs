@@ -13,7 +13,7 @@ internal sealed class ReminderPublisher(
 )
 {
     /// <summary>Also ends the reminder. A server stop in between causes a duplicate, not a loss.</summary>
-    public async Task PublishAsync(StandingRequestEntity reminder, CancellationToken cancellationToken)
+    public async Task PublishAsync(StandingRequest reminder, CancellationToken cancellationToken)
     {
         var text = $"Reminder: {reminder.Description}";
         await events.AppendAsync(

@@ -90,22 +90,19 @@ internal sealed class ReminderTools(StandingRequestStore store, DeliveryDescribe
 
     private static string GetOwner(Caller caller) => caller.Person ?? caller.Actor;
 
-    private static Reminder ToReminder(StandingRequestEntity request) =>
+    private static Reminder ToReminder(StandingRequest request) =>
         new(request.Id, request.ExpiresAt, request.Description, request.UserName);
 
     private async Task<Reminder> AddAsync(string text, Moment at, ToolRun run, CancellationToken cancellationToken)
     {
-        var request = StandingRequestEntity.CreateReminder(GetOwner(run.Caller), text, at.At, time.GetUtcNow());
-        if (!await store.TryAddAsync(request, cancellationToken))
-        {
-            throw new WrongStateException(
+        var reminder = StandingRequest.CreateReminder(GetOwner(run.Caller), text, at.At, time.GetUtcNow());
+        var request = await store.AddAsync(reminder, cancellationToken)
+            ?? throw new WrongStateException(
                 $"The limit of {StandingRequestStore.MaxRemindersPerUser} reminders per user, or "
                     + $"{StandingRequestStore.MaxRequests} in total, has been reached. Cancel some first."
             );
-        }
-
         await VerifyPendingAsync(run, request.Id, expected: true);
-        return ToReminder(request) with
+        return ToReminder(reminder with { Id = request.Id }) with
         {
             Delivery = await delivery.DescribeAsync(request, run.Caller, cancellationToken),
         };

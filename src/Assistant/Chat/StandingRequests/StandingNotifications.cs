@@ -6,7 +6,7 @@ namespace Jarvis.Assistant.Chat;
 internal static class StandingNotifications
 {
     /// <summary>Creates the notification of a report or reminder, for the request's owner.</summary>
-    public static Notification Create(StandingRequestEntity request, string title, string path, DateTimeOffset now) =>
+    public static Notification Create(StandingRequest request, string title, string path, DateTimeOffset now) =>
         new()
         {
             Thread = $"standing request {Guid.NewGuid():N}",

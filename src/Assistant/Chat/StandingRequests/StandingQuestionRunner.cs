@@ -32,7 +32,7 @@ internal sealed class StandingQuestionRunner(
 
     /// <summary>Returns the answer for a notification, once it is stored.</summary>
     public async Task<string> AnswerAsync(
-        StandingRequestEntity request,
+        StandingRequest request,
         string report,
         Caller.Model owner,
         string conversation,
@@ -74,7 +74,7 @@ internal sealed class StandingQuestionRunner(
     }
 
     private async IAsyncEnumerable<TurnEvent> RunAsync(
-        StandingRequestEntity request,
+        StandingRequest request,
         string report,
         Caller.Model owner,
         ChatRun run

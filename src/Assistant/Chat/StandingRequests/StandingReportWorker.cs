@@ -81,7 +81,7 @@ internal sealed class StandingReportWorker(
     }
 
     /// <summary>Starts a conversation if the request has none, or if that was deleted.</summary>
-    private async Task<string> GetConversationAsync(StandingRequestEntity request, CancellationToken cancellationToken)
+    private async Task<string> GetConversationAsync(StandingRequest request, CancellationToken cancellationToken)
     {
         if (
             request.ConversationId is { } id
@@ -97,7 +97,7 @@ internal sealed class StandingReportWorker(
     }
 
     /// <summary>The title is the first sentence. A period in the user's own text, as in "St. Louis", does not end it.</summary>
-    internal static int FindTitleEnd(string report, StandingRequestEntity request)
+    internal static int FindTitleEnd(string report, StandingRequest request)
     {
         var quoted = request.Condition is null ? request.Question?.TrimEnd('.', '?') ?? "" : request.Description;
         var quoteStart = report.IndexOf(quoted, StringComparison.OrdinalIgnoreCase);

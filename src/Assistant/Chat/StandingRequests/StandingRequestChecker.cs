@@ -25,24 +25,19 @@ internal sealed class StandingRequestChecker(
 
     private readonly ClockJumpDetector _clock = new(time);
 
-    /// <summary>The version of the store when it was last found empty.</summary>
-    private long? _emptyVersion;
-
     protected override bool ActsForUsers => true;
 
     protected override TimeSpan Period => Interval;
 
     protected override async Task TickAsync(CancellationToken cancellationToken)
     {
-        var version = store.Version;
         // A wrong date would end every request.
-        if (!_clock.CheckSettled() || version == _emptyVersion)
+        if (!_clock.CheckSettled())
         {
             return;
         }
 
         var requests = await store.ListAsync(cancellationToken);
-        _emptyVersion = requests.Count == 0 ? version : null;
         var now = time.GetUtcNow();
         var due = requests.FindAll(r => r.PendingReport is null && (r.Condition is not null || r.NextRunAt <= now));
         foreach (var reminder in due.Where(IsReminder))
@@ -51,95 +46,83 @@ internal sealed class StandingRequestChecker(
         }
 
         due.RemoveAll(IsReminder);
-        var corrected = requests.FindAll(r => r.PendingReport is null && CorrectNextRun(r, now));
+        var results = requests
+            .Where(request => request.PendingReport is null)
+            .Select(request => CorrectNextRun(request, now))
+            .OfType<StandingRequest>()
+            .ToList();
         foreach (var ownRequests in due.GroupBy(request => request.UserName))
         {
             var owner = await callerResolver.ResolveByNameAsync(ownRequests.Key, cancellationToken);
             using var scope = AmbientScope.Enter(owner is null ? AccessScope.Nothing : owner.Access);
-            foreach (var request in ownRequests)
-            {
-                if (request.Condition is null)
-                {
-                    AdvanceSchedule(request, now);
-                }
-                else
-                {
-                    Check(request, now);
-                }
-            }
+            results.AddRange(ownRequests.Select(r => r.Condition is null ? AdvanceSchedule(r, now) : Check(r, now)));
         }
 
-        if (due.Count + corrected.Count > 0)
+        if (results.Count > 0)
         {
-            await store.SaveChecksAsync([.. due, .. corrected], cancellationToken);
+            await store.SaveChecksAsync(results, cancellationToken);
         }
 
-        if (requests.Exists(request => request.PendingReport is not null))
+        if (requests.Concat(results).Any(request => request.PendingReport is not null))
         {
             reports.Signal();
         }
     }
 
-    /// <summary>Moves a run that the clock has left in the future by being set back. Returns whether it did.</summary>
-    private static bool CorrectNextRun(StandingRequestEntity request, DateTimeOffset now)
+    /// <summary>Moves a run that the clock has left in the future by being set back. Returns null if there is none.</summary>
+    private static StandingRequest? CorrectNextRun(StandingRequest request, DateTimeOffset now)
     {
         // The margin keeps a small correction from repeating the last report.
         var earliest = now + StandingRequestFactory.MinInterval;
         if (request.Schedule is null || !(request.NextRunAt > earliest))
         {
-            return false;
+            return null;
         }
 
         var timing = GetTiming(request);
-        if (!(timing.GetNext(earliest) < request.NextRunAt))
-        {
-            return false;
-        }
-
-        request.NextRunAt = timing.GetNext(now);
-        return true;
+        return timing.GetNext(earliest) < request.NextRunAt ? request with { NextRunAt = timing.GetNext(now) } : null;
     }
 
-    private static ScheduleTiming GetTiming(StandingRequestEntity request) =>
+    private static ScheduleTiming GetTiming(StandingRequest request) =>
         ScheduleTiming.FromStored(request.Schedule!, request.GetZone().Id);
 
-    private static bool IsReminder(StandingRequestEntity request) => request.Kind is StandingRequestKind.Reminder;
+    private static bool IsReminder(StandingRequest request) => request.Kind is StandingRequestKind.Reminder;
 
     /// <summary>Sets the report and the next run. Runs that were missed while the server was stopped become one report.</summary>
-    private static void AdvanceSchedule(StandingRequestEntity request, DateTimeOffset now)
+    private static StandingRequest AdvanceSchedule(StandingRequest request, DateTimeOffset now)
     {
         var timing = GetTiming(request);
         var limit = request.NextRunAt!.Value + StandingRequestFactory.MinInterval - TimeSpan.FromSeconds(1);
-        request.NextRunAt =
-            timing.GetNext(now > limit ? now : limit) is { } next && next <= request.ExpiresAt ? next : null;
-        var ending = timing.IsRecurring && request.NextRunAt is null ? " The request ends with this report." : "";
-        request.PendingReport =
-            $"Scheduled report: {DisplayFormat.Capitalize(request.Question!).TrimEnd('.', '?')}.{ending}";
+        var next = timing.GetNext(now > limit ? now : limit);
+        var hasNext = next <= request.ExpiresAt;
+        var ending = timing.IsRecurring && !hasNext ? " The request ends with this report." : "";
+        return request with
+        {
+            NextRunAt = hasNext ? next : null,
+            PendingReport = $"Scheduled report: {DisplayFormat.Capitalize(request.Question!).TrimEnd('.', '?')}.{ending}",
+        };
     }
 
     /// <summary>Sets the report if the condition is met or the request has ended.</summary>
-    private void Check(StandingRequestEntity request, DateTimeOffset now)
+    private StandingRequest Check(StandingRequest request, DateTimeOffset now)
     {
         var isLate = now > request.ExpiresAt + MaxDelay;
         var check = ConditionCheck.Create(request, clusters, isLate ? request.ExpiresAt : now);
         if (check.IsTargetGone)
         {
-            EndUnmet(request, "Its target no longer exists, or is outside your access.");
-            return;
+            return EndUnmet(request, "Its target no longer exists, or is outside your access.");
         }
 
-        request.PendingReport = isLate ? null : check.Run().Report;
-        request.ObservationsJson = check.Seen.ToJson();
-        if (request.PendingReport is null && now >= request.ExpiresAt)
-        {
-            EndUnmet(request, check.Summarize());
-        }
+        var report = isLate ? null : check.Run().Report;
+        var result = request with { PendingReport = report, ObservationsJson = check.Seen.ToJson() };
+        return report is null && now >= request.ExpiresAt ? EndUnmet(result, check.Summarize()) : result;
     }
 
     /// <summary>Sets the last report, and drops the question, which was meant for a condition that is met.</summary>
-    private void EndUnmet(StandingRequestEntity request, string reason)
-    {
-        request.Question = null;
-        request.PendingReport = $"The request “{request.Describe(clusters)}” has ended. {reason}";
-    }
+    private StandingRequest EndUnmet(StandingRequest request, string reason) =>
+        request with
+        {
+            Question = null,
+            PendingReport = $"The request “{request.Describe(clusters)}” has ended. {reason}",
+        };
 }

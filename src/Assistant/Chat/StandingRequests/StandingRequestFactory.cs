@@ -23,7 +23,7 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
     [Limit("Minimum time between the repetitions of a scheduled report")]
     internal static readonly TimeSpan MinInterval = TimeSpan.FromHours(1);
 
-    public async Task<StandingRequestEntity> CreateConditionAsync(
+    public async Task<StandingRequest> CreateConditionAsync(
         StandingCondition condition,
         string? cluster,
         ResourceRef? target,
@@ -33,10 +33,13 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
     )
     {
         var request = await CreateAsync(terms, DefaultConditionDays, MaxConditionDays, cancellationToken);
-        request.Condition = condition;
-        request.Cluster = cluster ?? clusters.Only?.Key ?? "";
-        request.Target = target?.ToString();
-        request.Percent = percent;
+        request = request with
+        {
+            Condition = condition,
+            Cluster = cluster ?? clusters.Only?.Key ?? "",
+            Target = target?.ToString(),
+            Percent = percent,
+        };
         if (cluster is not null && clusters.Find(cluster) is null)
         {
             throw new WrongStateException($"There is no cluster {cluster}.", "cluster");
@@ -49,13 +52,14 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
             throw new WrongStateException($"{report} There is nothing to wait for.");
         }
 
-        request.ObservationsJson = check.Seen.ToJson();
-        request.Description =
-            check.Describe() + (request.Question is null ? "" : $", and then answer “{request.Question}”");
-        return request;
+        return check.Request with
+        {
+            ObservationsJson = check.Seen.ToJson(),
+            Description = check.Describe() + (request.Question is null ? "" : $", and then answer “{request.Question}”"),
+        };
     }
 
-    public async Task<StandingRequestEntity> CreateScheduledAsync(
+    public async Task<StandingRequest> CreateScheduledAsync(
         string schedule,
         RequestTerms terms,
         CancellationToken cancellationToken
@@ -78,13 +82,14 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
             );
         }
 
-        request.Schedule = timing.Text;
-        request.TimeZone = timing.Zone.Id;
-        request.NextRunAt = runs[0];
-        request.ExpiresAt = timing.IsRecurring ? request.ExpiresAt : runs[0];
-        request.Description =
-            $"Report {timing.Describe()} ({timing.Zone.Id}): “{DisplayFormat.Capitalize(request.Question!)}”";
-        return request;
+        return request with
+        {
+            Schedule = timing.Text,
+            TimeZone = timing.Zone.Id,
+            NextRunAt = runs[0],
+            ExpiresAt = timing.IsRecurring ? request.ExpiresAt : runs[0],
+            Description = $"Report {timing.Describe()} ({timing.Zone.Id}): “{DisplayFormat.Capitalize(request.Question!)}”",
+        };
     }
 
     /// <summary>Compares a whole year of runs, in UTC, because daylight saving brings two of them closer once.</summary>
@@ -108,7 +113,7 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
         }
     }
 
-    private async Task<StandingRequestEntity> CreateAsync(
+    private async Task<StandingRequest> CreateAsync(
         RequestTerms terms,
         int defaultDays,
         int maxDays,

@@ -12,29 +12,31 @@ internal sealed class StandingRequestService(
     TimeProvider time
 )
 {
+    /// <summary>Returns the stored request.</summary>
     /// <exception cref="WrongStateException">The caller cannot own a request, or a limit has been reached.</exception>
-    public async Task AddAsync(
-        StandingRequestEntity request,
+    public async Task<StandingRequest> AddAsync(
+        StandingRequest request,
         Caller caller,
         Turn turn,
         CancellationToken cancellationToken
     )
     {
-        request.UserName = await FindOwnerAsync(caller, cancellationToken)
+        var owner = await FindOwnerAsync(caller, cancellationToken)
             ?? throw new WrongStateException(
                 "A standing request runs with the access of an account, so a key with less access cannot set one."
             );
-        request.AccountId = caller.AccountId;
-        request.ConversationId = ChatChannels.HasConversation(turn.Channel) ? turn.Conversation : null;
-        request.Tainted =
-            request.Question is not null && (turn.Tainted || caller is not (Caller.Operator or Caller.Model));
-        if (!await store.TryAddAsync(request, cancellationToken))
+        var owned = request with
         {
-            throw new WrongStateException(
+            UserName = owner,
+            AccountId = caller.AccountId,
+            ConversationId = ChatChannels.HasConversation(turn.Channel) ? turn.Conversation : null,
+            Tainted = request.Question is not null && (turn.Tainted || caller is not (Caller.Operator or Caller.Model)),
+        };
+        return await store.AddAsync(owned, cancellationToken)
+            ?? throw new WrongStateException(
                 $"The limit of {StandingRequestStore.MaxRequestsPerUser} standing requests per user, or "
                     + $"{StandingRequestStore.MaxRequests} in total, has been reached. Cancel some first."
             );
-        }
     }
 
     public async Task<List<StandingRequestView>> ListAsync(Caller caller, CancellationToken cancellationToken)
@@ -74,7 +76,7 @@ internal sealed class StandingRequestService(
             _ => null,
         };
 
-    private StandingRequestView ToView(StandingRequestEntity request) =>
+    private StandingRequestView ToView(StandingRequest request) =>
         new(
             request.Id,
             request.Kind,

@@ -1,11 +1,11 @@
+using System.Globalization;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Assistant.Chat;
 
-/// <summary>Stores the standing requests that have not ended.</summary>
-internal sealed class StandingRequestStore(AppDb db) : IGuestData
+/// <summary>Stores the standing requests that have not ended, with their times in UTC.</summary>
+internal sealed class StandingRequestStore(Documents<StandingRequest> requests) : IGuestData
 {
     [Limit("Open standing requests")]
     internal const int MaxRequests = 200;
@@ -14,108 +14,100 @@ internal sealed class StandingRequestStore(AppDb db) : IGuestData
     internal const int MaxRequestsPerUser = 20;
     internal const int MaxRemindersPerUser = 100;
 
-    private long _additions;
-
-    /// <summary>Changes after a request is added, so that a reader who found none need not look again until then.</summary>
-    public long Version => Interlocked.Read(ref _additions);
-
-    /// <summary>Sets the request's ID. Returns false if a limit has been reached. Reminders are counted separately.</summary>
-    public async Task<bool> TryAddAsync(StandingRequestEntity request, CancellationToken cancellationToken)
+    public static readonly DocumentKind<StandingRequest> Kind = new("standing-request", AgentJson.Default.StandingRequest)
     {
-        try
-        {
-            return await db.WriteAsync(
-                context =>
-                {
-                    var isReminder = request.Kind is StandingRequestKind.Reminder;
-                    var maxPerUser = isReminder ? MaxRemindersPerUser : MaxRequestsPerUser;
-                    var requests = context
-                        .Set<StandingRequestEntity>()
-                        .Where(e => (e.Condition == null && e.Schedule == null) == isReminder);
-                    if (
-                        requests.Count() >= MaxRequests
-                        || requests.Count(e => e.UserName == request.UserName) >= maxPerUser
-                    )
-                    {
-                        return false;
-                    }
+        Id = request => FormatId(request.Id),
+        Owner = request => request.UserName,
+        Cluster = request => request.Cluster,
+        ClusterLabel = "Standing requests",
+        Vmid = request => ResourceRef.Parse(request.Target).Vmid,
+    };
 
-                    context.Insert(request);
-                    return true;
-                },
-                cancellationToken
-            );
-        }
-        finally
-        {
-            Interlocked.Increment(ref _additions);
-        }
-    }
+    /// <summary>Returns the request with its ID, or null if a limit has been reached. Reminders are counted separately.</summary>
+    public Task<StandingRequest?> AddAsync(StandingRequest request, CancellationToken cancellationToken) =>
+        requests.Db.WriteAsync(
+            connection =>
+            {
+                var similar = requests.List(connection).FindAll(other => IsReminder(other) == IsReminder(request));
+                var maxPerUser = IsReminder(request) ? MaxRemindersPerUser : MaxRequestsPerUser;
+                if (similar.Count >= MaxRequests || similar.Count(other => other.UserName == request.UserName) >= maxPerUser)
+                {
+                    return null;
+                }
+
+                var added = request with
+                {
+                    Id = requests.NextId(connection),
+                    ExpiresAt = request.ExpiresAt.ToUniversalTime(),
+                    NextRunAt = request.NextRunAt?.ToUniversalTime(),
+                };
+                return requests.Save(connection, added).Value;
+            },
+            cancellationToken
+        );
 
     /// <summary>Returns the requests of all users, oldest first.</summary>
-    public Task<List<StandingRequestEntity>> ListAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(context => context.Set<StandingRequestEntity>().OrderBy(e => e.Id).ToList(), cancellationToken);
+    public Task<List<StandingRequest>> ListAsync(CancellationToken cancellationToken) =>
+        requests.ListAsync(DocumentFilter.All, cancellationToken);
 
-    public Task<StandingRequestEntity?> FindAsync(long id, CancellationToken cancellationToken) =>
-        db.ReadAsync(context => context.Find<StandingRequestEntity>(id), cancellationToken);
+    public Task<StandingRequest?> FindAsync(long id, CancellationToken cancellationToken) =>
+        requests.FindAsync(FormatId(id), cancellationToken);
 
     /// <summary>Saves the results of a check. A request that was cancelled meanwhile stays deleted.</summary>
-    public Task SaveChecksAsync(IReadOnlyList<StandingRequestEntity> requests, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
+    public Task SaveChecksAsync(IReadOnlyList<StandingRequest> results, CancellationToken cancellationToken) =>
+        requests.Db.WriteAsync(
+            connection =>
             {
-                foreach (var request in requests)
+                foreach (var result in results)
                 {
-                    Select(context, request.Id)
-                        .ExecuteUpdate(s =>
-                            s.SetProperty(e => e.ObservationsJson, request.ObservationsJson)
-                                .SetProperty(e => e.NextRunAt, request.NextRunAt)
-                                .SetProperty(e => e.PendingReport, request.PendingReport)
-                                .SetProperty(e => e.Question, request.Question)
-                        );
+                    requests.Update(connection, FormatId(result.Id), stored =>
+                        stored with
+                        {
+                            ObservationsJson = result.ObservationsJson,
+                            NextRunAt = result.NextRunAt?.ToUniversalTime(),
+                            PendingReport = result.PendingReport,
+                            Question = result.Question,
+                        }
+                    );
                 }
             },
             cancellationToken
         );
 
     public Task SetConversationAsync(long id, string conversation, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context => Select(context, id).ExecuteUpdate(s => s.SetProperty(e => e.ConversationId, conversation)),
-            cancellationToken
-        );
+        requests.UpdateAsync(FormatId(id), request => request with { ConversationId = conversation }, cancellationToken);
 
     /// <summary>Records that the pending report was delivered, which ends a request without a further run.</summary>
     public Task CompleteReportAsync(long id, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
+        requests.Db.WriteAsync(
+            connection =>
             {
-                Select(context, id).Where(e => e.NextRunAt == null).ExecuteDelete();
-                Select(context, id).ExecuteUpdate(s => s.SetProperty(e => e.PendingReport, (string?)null));
+                if (requests.Find(connection, FormatId(id)) is { NextRunAt: not null } request)
+                {
+                    requests.Save(connection, request with { PendingReport = null });
+                }
+                else
+                {
+                    requests.Delete(connection, FormatId(id));
+                }
             },
             cancellationToken
         );
 
     public Task RemoveAsync(long id, CancellationToken cancellationToken) =>
-        db.WriteAsync(context => Select(context, id).ExecuteDelete(), cancellationToken);
+        requests.DeleteAsync(FormatId(id), cancellationToken);
 
     /// <summary>Only counts them, because a request is visible only to its owner.</summary>
-    public async Task<IReadOnlyList<GuestDataItem>> DescribeAsync(
-        GuestKey guest,
-        CancellationToken cancellationToken
-    ) =>
-        await db.ReadAsync(context => Select(context, guest).Count(), cancellationToken) is > 0 and var count
-            ? [new($"Standing requests ({count})")]
-            : [];
-
-    public Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken) =>
-        db.WriteAsync(context => Select(context, guest).ExecuteDelete(), cancellationToken);
-
-    private static IQueryable<StandingRequestEntity> Select(AppDbContext context, long id) =>
-        context.Set<StandingRequestEntity>().Where(e => e.Id == id);
-
-    private static IQueryable<StandingRequestEntity> Select(AppDbContext context, GuestKey guest)
+    public async Task<IReadOnlyList<GuestDataItem>> DescribeAsync(GuestKey guest, CancellationToken cancellationToken)
     {
-        var target = ResourceRef.Guest(guest.Vmid).ToString();
-        return context.Set<StandingRequestEntity>().Where(e => e.Cluster == guest.Cluster && e.Target == target);
+        var count = (await requests.ListAsync(new(guest.Cluster, guest.Vmid), cancellationToken)).Count;
+        return count > 0 ? [new($"Standing requests ({count})")] : [];
     }
+
+    /// <summary>The declaration of <see cref="Kind"/> deletes them.</summary>
+    Task IGuestData.DeleteAsync(GuestKey guest, CancellationToken cancellationToken) => Task.CompletedTask;
+
+    private static string FormatId(long id) => id.ToString(CultureInfo.InvariantCulture);
+
+    private static bool IsReminder(StandingRequest request) => request.Kind is StandingRequestKind.Reminder;
 }

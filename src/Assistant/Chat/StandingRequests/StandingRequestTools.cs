@@ -142,12 +142,12 @@ internal sealed class StandingRequestTools(
         return new(plan, (run, cancellationToken) => CancelAsync(id, run, cancellationToken));
     }
 
-    private static string Summarize(StandingRequestEntity request) =>
+    private static string Summarize(StandingRequest request) =>
         request.NextRunAt == request.ExpiresAt
             ? $"{request.Description}."
             : $"{request.Description}. The request ends on {Timestamps.Format(request.ExpiresAt)}.";
 
-    private Planned<StandingRequestResult> PlanAdd(StandingRequestEntity request)
+    private Planned<StandingRequestResult> PlanAdd(StandingRequest request)
     {
         var plan = new Plan
         {
@@ -189,15 +189,15 @@ internal sealed class StandingRequestTools(
     }
 
     private async Task<StandingRequestResult> AddAsync(
-        StandingRequestEntity request,
+        StandingRequest request,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        await requests.AddAsync(request, run.Caller, run.Turn, cancellationToken);
-        await VerifyStoredAsync(run, request.Id, expected: true);
-        var place = await delivery.DescribeAsync(request, run.Caller, cancellationToken);
-        return new(request.Id, $"{Summarize(request)} {place}", request.ExpiresAt);
+        var stored = await requests.AddAsync(request, run.Caller, run.Turn, cancellationToken);
+        await VerifyStoredAsync(run, stored.Id, expected: true);
+        var place = await delivery.DescribeAsync(stored, run.Caller, cancellationToken);
+        return new(stored.Id, $"{Summarize(request)} {place}", request.ExpiresAt);
     }
 
     private async Task<string> CancelAsync(long id, ToolRun run, CancellationToken cancellationToken)

@@ -6,9 +6,8 @@ internal static class StandingRequestsSetup
 {
     public static IHostApplicationBuilder AddStandingRequests(this IHostApplicationBuilder builder)
     {
-        builder.AddPersonalTable<StandingRequestEntity>();
         builder
-            .Services.AddClusterTable<StandingRequestEntity>("Standing requests")
+            .Services.AddDocuments(StandingRequestStore.Kind)
             .AddGuestData<StandingRequestStore>()
             .AddSingleton<StandingRequestFactory>()
             .AddSingleton<StandingRequestService>()

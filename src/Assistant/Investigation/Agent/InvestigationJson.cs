@@ -5,5 +5,5 @@ namespace Jarvis.Assistant.Investigation;
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(InvestigationResult))]
-[JsonSerializable(typeof(ReportReaders))]
+[JsonSerializable(typeof(StoredInvestigation))]
 internal sealed partial class InvestigationJson : JsonSerializerContext;

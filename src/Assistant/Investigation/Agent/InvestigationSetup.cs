@@ -14,8 +14,7 @@ internal static class InvestigationSetup
             .ValidateDataAnnotations()
             .ValidateOnStart();
         builder
-            .Services.AddSingleton<InvestigationStore>()
-            .AddClusterTable<InvestigationEntity>("Investigations")
+            .Services.AddDocuments(StoredInvestigation.Kind)
             .AddSingleton<InvestigationToolbox>()
             .AddSingleton<InvestigationEvidenceReader>()
             .AddSingleton<ModelInvestigator>()

@@ -13,7 +13,7 @@ namespace Jarvis.Assistant.Investigation;
 internal sealed partial class InvestigationWorker(
     InvestigationEvidenceReader evidenceReader,
     ModelInvestigator modelInvestigator,
-    InvestigationStore store,
+    Documents<StoredInvestigation> store,
     IncidentCausePublisher publisher,
     LiveClusters clusters,
     IOptions<InvestigationOptions> options,
@@ -86,7 +86,7 @@ internal sealed partial class InvestigationWorker(
             return run.Result with { State = InvestigationState.Running };
         }
 
-        var stored = await store.FindAsync(incidentId, cancellationToken);
+        var stored = (await store.FindAsync(incidentId, cancellationToken))?.ToResult();
         return stored is { State: InvestigationState.Running } && !_active.ContainsKey(incidentId)
             ? stored with
             {
@@ -182,7 +182,7 @@ internal sealed partial class InvestigationWorker(
 
         try
         {
-            await store.SaveAsync(run.Id, run.Subject.Cluster, run.Result, cancellationToken);
+            await store.SaveAsync(StoredInvestigation.Create(run.Id, run.Subject.Cluster, run.Result), cancellationToken);
         }
         catch (DbException e)
         {

@@ -13,7 +13,7 @@ namespace Jarvis.Assistant.Investigation;
 internal sealed class UnknownErrorInvestigator(
     UnknownErrorTracker unknownErrors,
     ModelInvestigator modelInvestigator,
-    InvestigationStore store,
+    Documents<StoredInvestigation> store,
     LiveClusters clusters,
     EventLog events,
     IOptions<KnownErrorsOptions> options,
@@ -68,7 +68,7 @@ internal sealed class UnknownErrorInvestigator(
         IsIdle ? Task.CompletedTask : InvestigateNextAsync(cancellationToken);
 
     private async Task<bool> RanWithinAsync(string id, TimeSpan period, CancellationToken cancellationToken) =>
-        time.GetUtcNow() - (await store.FindAsync(id, cancellationToken))?.StartedAt < period;
+        time.GetUtcNow() - (await store.FindAsync(id, cancellationToken))?.Result.StartedAt < period;
 
     private async Task InvestigateAsync(
         string id,
@@ -98,7 +98,7 @@ internal sealed class UnknownErrorInvestigator(
         }
 
         // Counted first, so that a run that fails is not repeated.
-        await store.SaveAsync(LatestId, cluster, run.Result, cancellationToken);
+        await store.SaveAsync(StoredInvestigation.Create(LatestId, cluster, run.Result), cancellationToken);
         run.StartStep("Read the repeated error");
         run.CompleteStep($"{error.Count} times since {Timestamps.FormatExact(firstSeenAt)} on {node}:\n{error.Line}");
         await modelInvestigator.InvestigateAsync(run, provider, cancellationToken);
@@ -108,7 +108,7 @@ internal sealed class UnknownErrorInvestigator(
             return;
         }
 
-        await store.SaveAsync(id, cluster, run.Result, cancellationToken);
+        await store.SaveAsync(StoredInvestigation.Create(id, cluster, run.Result), cancellationToken);
         var cause = IncidentCausePublisher.Summarize(report);
         // Hosted models and API keys read events too.
         var conclusion = cause switch

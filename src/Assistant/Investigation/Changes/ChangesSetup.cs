@@ -9,7 +9,7 @@ internal static class ChangesSetup
     {
         builder
             .Services.AddGuestData<ConfigVersionStore>()
-            .AddClusterTable<ConfigVersionEntity>("Configuration history");
+            .AddClusterTable("DELETE FROM config_versions WHERE cluster = @cluster", "Configuration history");
         builder.Services.AddSingleton<ChangeSourceReader>();
         builder.Services.AddSingleton<ConfigRecorder>();
         builder.Services.AddSingleton<IGuestEditObserver>(services => services.GetRequiredService<ConfigRecorder>());

@@ -245,7 +245,7 @@ internal sealed class ConfigRecorder(
         state.LastSighting = new(version.Id, now);
     }
 
-    private ConfigVersionEntity CreateVersion(
+    private ConfigVersionRow CreateVersion(
         LiveCluster cluster,
         ConfigSubject subject,
         ConfigSettings settings,

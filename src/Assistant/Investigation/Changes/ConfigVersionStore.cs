@@ -1,5 +1,6 @@
+using Dapper;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Assistant.Investigation;
 
@@ -9,27 +10,32 @@ internal sealed class ConfigVersionStore(AppDb db) : IGuestData
     [Limit("Stored versions per configuration")]
     public const int MaxVersionsPerSubject = 100;
     public const int MaxRowsPerQuery = 1_000;
+    private const string IsSubject = "cluster = @Cluster AND kind = @Kind AND name = @Name";
 
     [Limit("Retention of a configuration's version after it was last current")]
     public static readonly TimeSpan Retention = TimeSpan.FromDays(90);
 
-    public Task<ConfigVersionEntity?> GetLatestAsync(
+    public Task<ConfigVersionRow?> GetLatestAsync(
         string cluster,
         ConfigSubject subject,
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync(
-            context => GetVersions(context, cluster, subject).OrderByDescending(e => e.Id).FirstOrDefault(),
+            connection =>
+                connection.QueryFirstOrDefault<ConfigVersionRow>(
+                    $"SELECT * FROM config_versions WHERE {IsSubject} ORDER BY id DESC LIMIT 1",
+                    new { Cluster = cluster, subject.Kind, subject.Name }
+                ),
             cancellationToken
         );
 
     public Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
                 var subject = ConfigSubject.ForGuest(guest.Vmid);
-                GetVersions(context, guest.Cluster, subject).ExecuteDelete();
-                GetVersions(context, guest.Cluster, subject with { Kind = ConfigKind.Setting }).ExecuteDelete();
+                Delete(connection, guest.Cluster, subject);
+                Delete(connection, guest.Cluster, subject with { Kind = ConfigKind.Setting });
             },
             cancellationToken
         );
@@ -41,73 +47,88 @@ internal sealed class ConfigVersionStore(AppDb db) : IGuestData
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync(
-            context => GetVersions(context, cluster, subject).OrderBy(e => e.Id).FirstOrDefault()?.At,
+            connection =>
+                connection.QueryFirstOrDefault<ConfigVersionRow>(
+                    $"SELECT * FROM config_versions WHERE {IsSubject} ORDER BY id LIMIT 1",
+                    new { Cluster = cluster, subject.Kind, subject.Name }
+                )?.At,
             cancellationToken
         );
 
     /// <summary>Lists the changes and boots that overlap the query's period, newest first.</summary>
     /// <remarks><paramref name="node"/> is the queried node, or the node of the queried guest.</remarks>
-    public Task<List<ConfigVersionEntity>> ListAsync(
+    public Task<List<ConfigVersionRow>> ListAsync(
         ChangeQuery query,
         string? node,
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync(
-            context =>
+            connection =>
             {
                 var (cluster, since, until, _, _, _) = query;
-                var rows = context
-                    .Set<ConfigVersionEntity>()
-                    .Where(e => e.Cluster == cluster && e.At >= since && (e.NotBefore ?? e.At) <= until)
-                    .Where(e =>
-                        e.PreviousSettings != null || e.Kind == ConfigKind.Boot || e.Kind == ConfigKind.Setting
-                    );
-                if (query.Vmid is { } vmid)
-                {
-                    var name = ConfigSubject.ForGuest(vmid).Name;
-                    rows = rows.Where(e =>
-                        e.Kind == ConfigKind.Guest || e.Kind == ConfigKind.Setting
-                            ? e.Name == name
-                            : e.Node == null || e.Node == node
-                    );
-                }
-                else if (node is not null)
-                {
-                    rows = rows.Where(e => e.Node == null || e.Node == node);
-                }
-
-                return rows.OrderByDescending(e => e.At).Take(MaxRowsPerQuery).ToList();
+                var guestName = query.Vmid is { } vmid ? ConfigSubject.ForGuest(vmid).Name : null;
+                var rows = connection.Query<ConfigVersionRow>(
+                    """
+                    SELECT * FROM config_versions
+                    WHERE cluster = @cluster AND at >= @since AND coalesce(not_before, at) <= @until
+                        AND (previous_settings IS NOT NULL OR kind IN (@bootKind, @settingKind))
+                        AND CASE
+                            WHEN @guestName IS NULL AND @node IS NULL THEN 1
+                            WHEN @guestName IS NOT NULL AND kind IN (@guestKind, @settingKind) THEN name = @guestName
+                            ELSE node IS NULL OR node = @node
+                        END
+                    ORDER BY at DESC LIMIT @limit
+                    """,
+                    new
+                    {
+                        cluster,
+                        since,
+                        until,
+                        guestName,
+                        node,
+                        bootKind = ConfigKind.Boot,
+                        settingKind = ConfigKind.Setting,
+                        guestKind = ConfigKind.Guest,
+                        limit = MaxRowsPerQuery,
+                    }
+                );
+                return rows.ToList();
             },
             cancellationToken
         );
 
-    public Task AddAsync(ConfigVersionEntity version, CancellationToken cancellationToken) =>
+    /// <summary>Also sets the version's ID.</summary>
+    public Task AddAsync(ConfigVersionRow version, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                context.Insert(version);
-                var versions = GetVersions(context, version.Cluster, new(version.Kind, version.Name));
-                var newestExcess = versions
-                    .OrderByDescending(e => e.Id)
-                    .Select(e => e.Id)
-                    .Skip(MaxVersionsPerSubject)
-                    .FirstOrDefault();
-                versions.Where(e => e.Id <= newestExcess).ExecuteDelete();
+                version.Id = connection.QuerySingle<long>(
+                    """
+                    INSERT INTO config_versions
+                        (cluster, kind, name, node, settings, previous_settings, at, not_before, user, seen_at)
+                    VALUES (@Cluster, @Kind, @Name, @Node, @Settings, @PreviousSettings, @At, @NotBefore, @User, @SeenAt)
+                    RETURNING id
+                    """,
+                    version
+                );
+                connection.Execute(
+                    $"""
+                    DELETE FROM config_versions WHERE id IN (
+                        SELECT id FROM config_versions WHERE {IsSubject} ORDER BY id DESC LIMIT -1 OFFSET @kept)
+                    """,
+                    new { version.Cluster, version.Kind, version.Name, kept = MaxVersionsPerSubject }
+                );
             },
             cancellationToken
         );
 
     public Task UpdateAsync(long id, string settings, string? user, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-            {
-                context
-                    .Set<ConfigVersionEntity>()
-                    .Where(e => e.Id == id)
-                    .ExecuteUpdate(setters =>
-                        setters.SetProperty(e => e.Settings, settings).SetProperty(e => e.User, user)
-                    );
-            },
+            connection =>
+                connection.Execute(
+                    "UPDATE config_versions SET settings = @settings, user = @user WHERE id = @id",
+                    new { id, settings, user }
+                ),
             cancellationToken
         );
 
@@ -118,29 +139,21 @@ internal sealed class ConfigVersionStore(AppDb db) : IGuestData
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                var versions = context.Set<ConfigVersionEntity>();
                 foreach (var (id, seenAt) in seen)
                 {
-                    versions
-                        .Where(e => e.Id == id && e.SeenAt < seenAt)
-                        .ExecuteUpdate(setters => setters.SetProperty(e => e.SeenAt, seenAt));
+                    connection.Execute(
+                        "UPDATE config_versions SET seen_at = @seenAt WHERE id = @id AND seen_at < @seenAt",
+                        new { id, seenAt }
+                    );
                 }
 
-                var cutoff = now - Retention;
-                versions.Where(e => e.SeenAt < cutoff).ExecuteDelete();
+                connection.Execute("DELETE FROM config_versions WHERE seen_at < @cutoff", new { cutoff = now - Retention });
             },
             cancellationToken
         );
 
-    private static IQueryable<ConfigVersionEntity> GetVersions(
-        AppDbContext context,
-        string cluster,
-        ConfigSubject subject
-    )
-    {
-        var (kind, name) = subject;
-        return context.Set<ConfigVersionEntity>().Where(e => e.Cluster == cluster && e.Kind == kind && e.Name == name);
-    }
+    private static void Delete(SqliteConnection connection, string cluster, ConfigSubject subject) =>
+        connection.Execute($"DELETE FROM config_versions WHERE {IsSubject}", new { Cluster = cluster, subject.Kind, subject.Name });
 }

@@ -38,7 +38,7 @@ internal sealed class RebootRecorder(RebootReader reader, ConfigVersionStore sto
         }
     }
 
-    private async Task RecordAsync(LiveCluster cluster, ConfigVersionEntity boot, CancellationToken cancellationToken)
+    private async Task RecordAsync(LiveCluster cluster, ConfigVersionRow boot, CancellationToken cancellationToken)
     {
         var (reboot, isComplete) = await reader.ReadAsync(cluster, boot.Name, boot.At, cancellationToken);
         if (!isComplete && _attemptsByVersion.AddOrUpdate(boot.Id, 1, (_, count) => count + 1) < MaxAttempts)

@@ -53,7 +53,7 @@ internal sealed partial class SettingChangeLog(
     private static string? Truncate(string? text) =>
         text is null ? null : ShortText.Truncate(text, ConfigNormalizer.MaxValueLength);
 
-    private ConfigVersionEntity CreateVersion(LiveCluster cluster, SettingChangeRecord change, Caller caller)
+    private ConfigVersionRow CreateVersion(LiveCluster cluster, SettingChangeRecord change, Caller caller)
     {
         var settings = change
             .Changes.Take(ConfigSettings.MaxCount)

@@ -10,7 +10,7 @@ internal static class VersionEntries
     private const int MaxNamesInSummary = 5;
 
     /// <summary>Returns one entry, or one for each storage that changed.</summary>
-    public static IEnumerable<ChangeEntry> Create(ConfigVersionEntity version)
+    public static IEnumerable<ChangeEntry> Create(ConfigVersionRow version)
     {
         var id = string.Create(CultureInfo.InvariantCulture, $"version/{version.Id}");
         if (version.Kind is ConfigKind.Setting)
@@ -57,7 +57,7 @@ internal static class VersionEntries
         };
     }
 
-    private static ChangeEntry CreateForSetting(string id, ConfigVersionEntity version)
+    private static ChangeEntry CreateForSetting(string id, ConfigVersionRow version)
     {
         var change = JsonSerializer.Deserialize(version.Settings, ChangesJson.Default.StoredSettingChange)!;
         return new(id, ChangeEntryKind.Setting, version.At, change.Summary.TrimEnd('.'))

@@ -30,29 +30,41 @@ internal static class PolicyApi
     }
 
     // Without its database, the kernel holds an empty policy, which must not be shown as the stored one.
-    private static PolicyView Get(SafetyKernel kernel) =>
+    private static PolicyView Get(SafetyKernel kernel, PolicyEditor editor, VersionHeaders versions) =>
         kernel.Policy.State is null && kernel.Audit.Trouble is { } problem
             ? throw new StoreUnavailableException($"The policy cannot be read: {problem}", new IOException(problem))
-            : ToView(kernel);
+            : ToView(kernel, editor, versions);
 
     private static async Task<Results<Ok<PolicyView>, ProblemHttpResult>> SetAsync(
         Policy request,
         SafetyKernel kernel,
+        PolicyEditor editor,
+        VersionHeaders versions,
         CurrentUser user,
         CancellationToken cancellationToken
     )
     {
-        var verdict = await kernel.Policy.SetAsync(
+        var saved = await editor.SaveAsync(
             request,
+            versions.IfMatch,
             CallerFactory.CreateOperator(user, kernel),
             cancellationToken
         );
-        return verdict.Allows ? TypedResults.Ok(ToView(kernel)) : VerdictResults.Problem(verdict, null);
+        if (saved.Failed)
+        {
+            return saved.Error.ToProblem();
+        }
+
+        var verdict = saved.Value;
+        return verdict.Allows ? TypedResults.Ok(ToView(kernel, editor, versions)) : VerdictResults.Problem(verdict, null);
     }
 
-    private static PolicyView ToView(SafetyKernel kernel) =>
-        new(
-            kernel.Policy.Current,
+    private static PolicyView ToView(SafetyKernel kernel, PolicyEditor editor, VersionHeaders versions)
+    {
+        var policy = kernel.Policy.Current;
+        versions.SendETag(editor.Track(policy));
+        return new(
+            policy,
             kernel.Options.Protected,
             kernel.Options.TwoPersons,
             kernel.Own,
@@ -60,6 +72,7 @@ internal static class PolicyApi
             kernel.Policy.State?.By,
             kernel.Policy.State?.At
         );
+    }
 }
 
 /// <summary>The active safety rules.</summary>

@@ -34,7 +34,7 @@ internal sealed class OAuthClientService(OAuthClientStore store, EventLog events
         }
 
         var secret = method == "none" ? null : OAuthSecrets.Create();
-        var client = new OAuthClientEntity
+        var client = new OAuthClientRow
         {
             Id = Guid.NewGuid(),
             Name = name,
@@ -78,7 +78,7 @@ internal sealed class OAuthClientService(OAuthClientStore store, EventLog events
         }
 
         var secret = OAuthSecrets.Create();
-        var client = new OAuthClientEntity
+        var client = new OAuthClientRow
         {
             Id = Guid.NewGuid(),
             Name = name,
@@ -100,11 +100,11 @@ internal sealed class OAuthClientService(OAuthClientStore store, EventLog events
         return new NewOAuthClient(OAuthClientView.From(client), secret);
     }
 
-    public async Task<OAuthClientEntity?> FindAsync(string? id, CancellationToken cancellationToken) =>
+    public async Task<OAuthClientRow?> FindAsync(string? id, CancellationToken cancellationToken) =>
         Guid.TryParseExact(id, "D", out var parsed) ? await store.FindAsync(parsed, cancellationToken) : null;
 
     /// <summary>Returns the client, or null if it is unknown or its secret is missing or wrong.</summary>
-    public async Task<OAuthClientEntity?> AuthenticateAsync(
+    public async Task<OAuthClientRow?> AuthenticateAsync(
         string? id,
         string? secret,
         CancellationToken cancellationToken

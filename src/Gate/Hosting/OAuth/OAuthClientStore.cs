@@ -1,6 +1,7 @@
 using System.Data.Common;
+using Dapper;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Gate.Hosting;
 
@@ -22,23 +23,24 @@ internal sealed class OAuthClientStore(AppDb db)
     /// <summary>The period of the limit per address. A new client is also safe from eviction for this long.</summary>
     public static readonly TimeSpan RegistrationWindow = TimeSpan.FromHours(1);
 
-    public Task<List<OAuthClientEntity>> ListAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(context => context.Set<OAuthClientEntity>().OrderBy(e => e.Name).ToList(), cancellationToken);
+    public Task<List<OAuthClientRow>> ListAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync(connection => connection.Query<OAuthClientRow>("SELECT * FROM oauth_clients ORDER BY name").ToList(), cancellationToken);
 
-    public Task<OAuthClientEntity?> FindAsync(Guid id, CancellationToken cancellationToken) =>
-        db.ReadAsync(context => context.Set<OAuthClientEntity>().SingleOrDefault(e => e.Id == id), cancellationToken);
+    public Task<OAuthClientRow?> FindAsync(Guid id, CancellationToken cancellationToken) =>
+        db.ReadAsync(connection => connection.QueryFirstOrDefault<OAuthClientRow>("SELECT * FROM oauth_clients WHERE id = @id", new { id }), cancellationToken);
 
     /// <summary>Adds an administrator's client. Returns false at the limit.</summary>
-    public Task<bool> AddManualAsync(OAuthClientEntity client, CancellationToken cancellationToken) =>
+    public Task<bool> AddManualAsync(OAuthClientRow client, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                if (context.Set<OAuthClientEntity>().Count(e => e.CreatedBy != null) >= MaxManualClients)
+                var count = connection.ExecuteScalar<int>("SELECT count(*) FROM oauth_clients WHERE created_by IS NOT NULL");
+                if (count >= MaxManualClients)
                 {
                     return false;
                 }
 
-                context.Insert(client);
+                Insert(connection, client);
                 return true;
             },
             cancellationToken
@@ -48,26 +50,29 @@ internal sealed class OAuthClientStore(AppDb db)
     /// Adds a self-registered client. Returns false at a limit. Clients without a grant are evicted only to make room,
     /// because Home Assistant reuses its registration indefinitely.
     /// </summary>
-    public Task<bool> AddSelfRegisteredAsync(OAuthClientEntity client, CancellationToken cancellationToken) =>
+    public Task<bool> AddSelfRegisteredAsync(OAuthClientRow client, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
                 var now = client.CreatedAt;
                 // A registration can be in the future if the clock was set back.
-                bool IsRecent(OAuthClientEntity other) => (now - other.CreatedAt).Duration() < RegistrationWindow;
-                var clients = context.Set<OAuthClientEntity>().Where(e => e.CreatedBy == null).ToList();
+                bool IsRecent(OAuthClientRow other) => (now - other.CreatedAt).Duration() < RegistrationWindow;
+                var clients = connection.Query<OAuthClientRow>("SELECT * FROM oauth_clients WHERE created_by IS NULL");
                 var recent = clients.Count(e => e.Address == client.Address && IsRecent(e));
                 if (recent >= MaxRegistrationsPerAddress)
                 {
                     return false;
                 }
 
-                var used = context
-                    .Set<OAuthGrantEntity>()
-                    .Where(e => e.ValidUntil > now)
-                    .Select(e => e.ClientId)
-                    .ToHashSet();
-                var unused = clients.FindAll(e => !used.Contains(e.Id));
+                var unused = connection
+                    .Query<OAuthClientRow>(
+                        """
+                        SELECT * FROM oauth_clients
+                        WHERE created_by IS NULL AND id NOT IN (SELECT client_id FROM oauth_grants WHERE valid_until > @now)
+                        """,
+                        new { now }
+                    )
+                    .ToList();
                 if (unused.Count >= MaxUnusedClients)
                 {
                     var evicted = unused
@@ -80,23 +85,47 @@ internal sealed class OAuthClientStore(AppDb db)
                         return false;
                     }
 
-                    context.Set<OAuthClientEntity>().Where(e => e.Id == evicted.Id).ExecuteDelete();
+                    Delete(connection, evicted.Id);
                 }
 
-                context.Insert(client);
+                Insert(connection, client);
                 return true;
             },
             cancellationToken
         );
 
     /// <summary>Deletes a client. Returns the grants that were deleted with it, or null if it does not exist.</summary>
-    public Task<List<OAuthGrantEntity>?> RemoveAsync(Guid id, CancellationToken cancellationToken) =>
+    public Task<List<OAuthGrantRow>?> RemoveAsync(Guid id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                var grants = context.Set<OAuthGrantEntity>().Where(e => e.ClientId == id).ToList();
-                return context.Set<OAuthClientEntity>().Where(e => e.Id == id).ExecuteDelete() > 0 ? grants : null;
+                var grants = connection.Query<OAuthGrantRow>("SELECT * FROM oauth_grants WHERE client_id = @id", new { id }).ToList();
+                return Delete(connection, id) ? grants : null;
             },
             cancellationToken
+        );
+
+    private static bool Delete(SqliteConnection connection, Guid id) =>
+        connection.Execute("DELETE FROM oauth_clients WHERE id = @id", new { id }) > 0;
+
+    private static void Insert(SqliteConnection connection, OAuthClientRow client) =>
+        connection.Execute(
+            """
+            INSERT INTO oauth_clients
+                (id, name, redirect_uris, secret_hash, require_pkce, created_by, address, created_at, was_authorized)
+            VALUES (@Id, @Name, @RedirectUris, @secretHash, @RequirePkce, @CreatedBy, @Address, @CreatedAt, @WasAuthorized)
+            """,
+            new
+            {
+                client.Id,
+                client.Name,
+                client.RedirectUris,
+                secretHash = (object?)client.SecretHash,
+                client.RequirePkce,
+                client.CreatedBy,
+                client.Address,
+                client.CreatedAt,
+                client.WasAuthorized,
+            }
         );
 }

@@ -68,7 +68,7 @@ internal sealed partial class OAuthConsentService(
         var id = Guid.NewGuid();
         var code = OAuthSecrets.Create();
         var now = time.GetUtcNow();
-        var grant = new OAuthGrantEntity
+        var grant = new OAuthGrantRow
         {
             Id = id,
             ClientId = client!.Id,
@@ -100,12 +100,12 @@ internal sealed partial class OAuthConsentService(
         return new OAuthRedirect(BuildRedirect(parameters, "code", code));
     }
 
-    private static ApiError? ValidateRequest(OAuthParameters parameters, OAuthClientEntity? client) =>
+    private static ApiError? ValidateRequest(OAuthParameters parameters, OAuthClientRow? client) =>
         (parameters.Validate()?.Description ?? FindRequestProblem(parameters, client)) is { } problem
             ? ApiError.BadRequest("OAUTH_REQUEST_INVALID", problem)
             : null;
 
-    private static string? FindRequestProblem(OAuthParameters parameters, OAuthClientEntity? client)
+    private static string? FindRequestProblem(OAuthParameters parameters, OAuthClientRow? client)
     {
         if (client is null)
         {

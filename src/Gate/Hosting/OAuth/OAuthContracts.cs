@@ -58,7 +58,7 @@ public sealed record OAuthGrantView(
     /// <summary>Whether the app reads file content without asking.</summary>
     public bool ReadsFiles { get; init; }
 
-    internal static OAuthGrantView From(OAuthGrantEntity grant, OAuthClientEntity client)
+    internal static OAuthGrantView From(OAuthGrantRow grant, OAuthClientRow client)
     {
         var permissions = ApiKeyCallerFactory.GetPermissions(grant.ToApiKey());
         return new(
@@ -87,7 +87,7 @@ public sealed record OAuthClientView(
     DateTimeOffset CreatedAt
 )
 {
-    internal static OAuthClientView From(OAuthClientEntity client) =>
+    internal static OAuthClientView From(OAuthClientRow client) =>
         new(client.Id, client.Name, client.GetRedirectUris(), client.RequirePkce, client.CreatedBy, client.CreatedAt);
 }
 

@@ -178,6 +178,6 @@ internal static class OAuthManagementApi
     private static OAuthParameters ReadQuery(HttpRequest request) =>
         new(request.Query, OAuthParameters.GetIssuer(request));
 
-    private static bool CanManage(CurrentUser user, OAuthGrantEntity grant) =>
+    private static bool CanManage(CurrentUser user, OAuthGrantRow grant) =>
         user is { Role: AccountRole.Admin, Scope: null } || user.Name == grant.Owner;
 }

@@ -196,5 +196,5 @@ internal static class OAuthProtocolApi
         return TypedResults.Json(error, ProtocolJson, statusCode: error.Status);
     }
 
-    private sealed record ClientRequest(OAuthClientEntity Client, OAuthParameters Parameters);
+    private sealed record ClientRequest(OAuthClientRow Client, OAuthParameters Parameters);
 }

@@ -12,7 +12,7 @@ internal sealed class OAuthRevocationService(
     EventLog events
 )
 {
-    public async Task RevokeAsync(OAuthGrantEntity grant, CurrentUser user, CancellationToken cancellationToken)
+    public async Task RevokeAsync(OAuthGrantRow grant, CurrentUser user, CancellationToken cancellationToken)
     {
         if (await grants.RemoveAsync(grant.Id, cancellationToken))
         {
@@ -21,7 +21,7 @@ internal sealed class OAuthRevocationService(
     }
 
     /// <summary>Revokes a grant because of a client's request. The client cannot cancel this by disconnecting.</summary>
-    public async Task RevokeAutomaticallyAsync(OAuthGrantEntity grant, string reason)
+    public async Task RevokeAutomaticallyAsync(OAuthGrantRow grant, string reason)
     {
         if (!await grants.RemoveAsync(grant.Id, CancellationToken.None))
         {
@@ -60,7 +60,7 @@ internal sealed class OAuthRevocationService(
         return true;
     }
 
-    private void CompleteRevocation(OAuthGrantEntity grant, CurrentUser user)
+    private void CompleteRevocation(OAuthGrantRow grant, CurrentUser user)
     {
         events.PostUserEvent("oauth.revoked", Severity.Warning, user.Name, $"{user.Name} revoked the app {grant.Name}");
         foreach (var actor in ApiKeyCallerFactory.GetActorNames(grant.ToApiKey()))

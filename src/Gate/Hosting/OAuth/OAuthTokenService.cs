@@ -25,7 +25,7 @@ internal sealed class OAuthTokenService(
 
     /// <summary>Handles a token request of an authenticated client.</summary>
     public async Task<Result<OAuthTokenResponse, OAuthError>> ExchangeAsync(
-        OAuthClientEntity client,
+        OAuthClientRow client,
         OAuthParameters parameters,
         CancellationToken cancellationToken
     ) =>
@@ -50,7 +50,7 @@ internal sealed class OAuthTokenService(
         };
 
     /// <summary>Revokes the grant of a client's own token (RFC 7009). Ignores any other token.</summary>
-    public async Task RevokeAsync(OAuthClientEntity client, string token, CancellationToken cancellationToken)
+    public async Task RevokeAsync(OAuthClientRow client, string token, CancellationToken cancellationToken)
     {
         var grant = OAuthSecrets.GetRefreshFamily(token) is { } family
             ? await grants.FindByRefreshFamilyAsync(OAuthSecrets.Hash(family), cancellationToken)
@@ -105,7 +105,7 @@ internal sealed class OAuthTokenService(
     }
 
     private async Task<Result<OAuthTokenResponse, OAuthError>> RedeemCodeAsync(
-        OAuthClientEntity client,
+        OAuthClientRow client,
         string code,
         OAuthParameters parameters,
         CancellationToken cancellationToken
@@ -134,7 +134,7 @@ internal sealed class OAuthTokenService(
     }
 
     private async Task<Result<OAuthTokenResponse, OAuthError>> RefreshAsync(
-        OAuthClientEntity client,
+        OAuthClientRow client,
         string token,
         CancellationToken cancellationToken
     )
@@ -160,7 +160,7 @@ internal sealed class OAuthTokenService(
 
     // A code or refresh token that is used twice may have been stolen, and either party could be the thief.
     private async Task<Result<OAuthTokenResponse, OAuthError>> IssueAsync(
-        OAuthGrantEntity grant,
+        OAuthGrantRow grant,
         string family,
         byte[]? presentedHash,
         CancellationToken cancellationToken

@@ -1,4 +1,5 @@
 using Jarvis.Platform.Core;
+using Microsoft.Data.Sqlite;
 using AccessScope = Jarvis.Safety.AccessScope;
 
 namespace Jarvis.Platform.Auth;
@@ -34,7 +35,7 @@ internal interface IDelegatedAccess : IAccountData
 {
     /// <summary>Restricts the rows in <c>jarvis.db</c>, in the transaction of the change.</summary>
     /// <returns>What was done, such as "revoked the API key ci".</returns>
-    IReadOnlyList<string> RestrictRows(AppDbContext context, AccessChange change) => [];
+    IReadOnlyList<string> RestrictRows(SqliteConnection connection, AccessChange change) => [];
 
     /// <summary>Restricts other state, after the change is committed and the sessions have ended.</summary>
     Task OnAccessChangedAsync(AccessChange change) => Task.CompletedTask;

@@ -1,4 +1,5 @@
 using Jarvis.Platform.Core;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Platform.Auth;
 
@@ -8,18 +9,18 @@ public sealed class AccountDataCleaner(IServiceProvider services)
     // Resolved late, because features that hold such data depend on the accounts.
     private IEnumerable<IAccountData> AccountData => services.GetServices<IAccountData>();
 
-    internal void DeleteRows(AppDbContext context, string userName)
+    internal void DeleteRows(SqliteConnection connection, string userName)
     {
         foreach (var data in AccountData)
         {
-            data.DeleteRows(context, userName);
+            data.DeleteRows(connection, userName);
         }
     }
 
     /// <summary>Returns what was restricted or revoked.</summary>
-    internal IReadOnlyList<string> RestrictRows(AppDbContext context, AccessChange change) =>
+    internal IReadOnlyList<string> RestrictRows(SqliteConnection connection, AccessChange change) =>
         change.IsNarrowing || change.IsWidening
-            ? [.. AccountData.OfType<IDelegatedAccess>().SelectMany(data => data.RestrictRows(context, change))]
+            ? [.. AccountData.OfType<IDelegatedAccess>().SelectMany(data => data.RestrictRows(connection, change))]
             : [];
 
     /// <summary>Call it after the transaction of <see cref="RestrictRows"/> is committed.</summary>

@@ -1,7 +1,11 @@
 using System.Data.Common;
+using Dapper;
+using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 using AccessScope = Jarvis.Safety.AccessScope;
+
+[module: TypeHandler(typeof(AccountRole), typeof(EnumNameHandler<AccountRole>))]
 
 namespace Jarvis.Platform.Auth;
 
@@ -14,10 +18,23 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
     public string? DatabaseError => db.UnavailableReason;
 
     public Task<Account?> FindAccountAsync(string name, CancellationToken cancellationToken) =>
-        db.ReadAsync(context => Find(context, name), cancellationToken);
+        db.ReadAsync(connection => Find(connection, name), cancellationToken);
 
-    internal static Account? Find(AppDbContext context, string name) =>
-        context.Find<AccountEntity>(name) is { } row ? ToAccount(row) : null;
+    internal static Account? Find(SqliteConnection connection, string name) =>
+        FindRow(connection, name)?.ToAccount();
+
+    /// <summary>Works on a database of any release.</summary>
+    internal static bool Exists(SqliteConnection connection, string name) =>
+        connection.ExecuteScalar<bool>("SELECT EXISTS (SELECT 1 FROM accounts WHERE name = @name)", new { name });
+
+    internal static void Insert(SqliteConnection connection, Account account) =>
+        connection.Execute(
+            """
+            INSERT INTO accounts (id, name, role, scope, password_hash, created_at, password_at)
+            VALUES (@Id, @Name, @Role, @Scope, @PasswordHash, @CreatedAt, @PasswordAt)
+            """,
+            AccountRow.From(account)
+        );
 
     /// <summary>Whether the account's credentials are suspended. See <see cref="Account.GetSignInDueAt"/>.</summary>
     public async Task<bool> IsSignInOverdueAsync(
@@ -28,23 +45,19 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
 
     internal Task RecordWarningAsync(string name, DateTimeOffset at, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context
-                    .Set<AccountEntity>()
-                    .Where(e => e.Name == name)
-                    .ExecuteUpdate(s => s.SetProperty(e => e.WarnedAt, at)),
+            connection => connection.Execute("UPDATE accounts SET warned_at = @at WHERE name = @name", new { name, at }),
             cancellationToken
         );
 
     internal Task<List<Credential>> ListCredentialsAsync(string name, CancellationToken cancellationToken) =>
-        db.ReadAsync(context => CredentialStore.ListAll(context, name), cancellationToken);
+        db.ReadAsync(connection => CredentialStore.ListAll(connection, name), cancellationToken);
 
     /// <summary>Returns the credentials that were revoked.</summary>
     internal Task<List<Credential>> RevokeCredentialsAsync(
         string name,
         CredentialKinds kinds,
         CancellationToken cancellationToken
-    ) => db.WriteAsync(context => CredentialStore.RevokeAll(context, name, kinds), cancellationToken);
+    ) => db.WriteAsync(connection => CredentialStore.RevokeAll(connection, name, kinds), cancellationToken);
 
     /// <summary>Unlike the other methods, returns null while the database is unavailable.</summary>
     public async Task<Account?> TryFindAccountAsync(string name, CancellationToken cancellationToken)
@@ -61,16 +74,16 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
 
     public Task<IReadOnlyList<Account>> ListAccountsAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<Account>>(
-            context => context.Set<AccountEntity>().OrderBy(e => e.Name).ToList().ConvertAll(ToAccount),
+            connection => connection.Query<AccountRow>("SELECT * FROM accounts ORDER BY name").Select(row => row.ToAccount()).ToList(),
             cancellationToken
         );
 
     public Task<bool> HasAccountsAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(context => context.Set<AccountEntity>().Any(), cancellationToken);
+        db.ReadAsync(HasAccounts, cancellationToken);
 
     /// <summary>Inserts the account, or updates the one with the same name.</summary>
     public Task SaveAsync(Account account, CancellationToken cancellationToken) =>
-        db.WriteAsync(context => Upsert(context, account), cancellationToken);
+        db.WriteAsync(connection => Upsert(connection, account), cancellationToken);
 
     /// <summary>
     /// Adds the account. Returns false if its name is taken, or if <paramref name="onlyIfFirst"/> is set and any account
@@ -78,18 +91,16 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
     /// </summary>
     public Task<bool> AddAsync(Account account, bool onlyIfFirst, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                var isRefused = onlyIfFirst
-                    ? context.Set<AccountEntity>().Any()
-                    : context.Find<AccountEntity>(account.Name) is not null;
+                var isRefused = onlyIfFirst ? HasAccounts(connection) : Exists(connection, account.Name);
                 if (isRefused)
                 {
                     return false;
                 }
 
-                cleaner.DeleteRows(context, account.Name);
-                context.Insert(ToEntity(account, existing: null));
+                cleaner.DeleteRows(connection, account.Name);
+                Insert(connection, account);
                 return true;
             },
             cancellationToken
@@ -98,11 +109,11 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
     /// <summary>Upgrades a hash that used fewer iterations, unless the password was changed concurrently.</summary>
     public Task<bool> RehashAsync(string name, string oldHash, string newHash, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context
-                    .Set<AccountEntity>()
-                    .Where(e => e.Name == name && e.PasswordHash == oldHash)
-                    .ExecuteUpdate(s => s.SetProperty(e => e.PasswordHash, newHash)) > 0,
+            connection =>
+                connection.Execute(
+                    "UPDATE accounts SET password_hash = @newHash WHERE name = @name AND password_hash = @oldHash",
+                    new { name, oldHash, newHash }
+                ) > 0,
             cancellationToken
         );
 
@@ -116,21 +127,23 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync<IReadOnlyList<string>?>(
-            context =>
+            connection =>
             {
-                var row = context.Find<AccountEntity>(name);
-                if (row is null || (role is not (null or AccountRole.Admin) && IsLastAdmin(context, row)))
+                var before = FindRow(connection, name);
+                if (before is null || (role is not (null or AccountRole.Admin) && IsLastAdmin(connection, name)))
                 {
                     return null;
                 }
 
-                var before = ToAccount(row);
-                row.Role = role ?? row.Role;
-                row.Scope = scope is null ? row.Scope : scope.Value?.ToJson();
-                row.PasswordHash = password?.Hash ?? row.PasswordHash;
-                row.PasswordChangedAt = password?.At ?? row.PasswordChangedAt;
-                context.Save(row);
-                return cleaner.RestrictRows(context, new(before, ToAccount(row)));
+                var after = before with
+                {
+                    Role = role ?? before.Role,
+                    Scope = scope is null ? before.Scope : scope.Value?.ToJson(),
+                    PasswordHash = password?.Hash ?? before.PasswordHash,
+                    PasswordAt = password?.At ?? before.PasswordAt,
+                };
+                Update(connection, after);
+                return cleaner.RestrictRows(connection, new(before.ToAccount(), after.ToAccount()));
             },
             cancellationToken
         );
@@ -146,13 +159,14 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync(
-            context =>
-                context
-                    .Set<AccountEntity>()
-                    .Where(e => e.Name == name && e.PasswordHash == checkedHash)
-                    .ExecuteUpdate(s =>
-                        s.SetProperty(e => e.PasswordHash, hash).SetProperty(e => e.PasswordChangedAt, at)
-                    ) > 0,
+            connection =>
+                connection.Execute(
+                    """
+                    UPDATE accounts SET password_hash = @hash, password_at = @at
+                    WHERE name = @name AND password_hash = @checkedHash
+                    """,
+                    new { name, checkedHash, hash, at }
+                ) > 0,
             cancellationToken
         );
 
@@ -166,24 +180,53 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
     /// <summary>Like the other overload, and gives the account's wall links to another account instead of revoking them.</summary>
     public Task<bool> RemoveAsync(string name, string? newWallLinkOwner, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                if (context.Find<AccountEntity>(name) is not { } row || IsLastAdmin(context, row))
+                if (!Exists(connection, name) || IsLastAdmin(connection, name))
                 {
                     return false;
                 }
 
                 if (newWallLinkOwner is not null)
                 {
-                    WallTokenStore.Transfer(context, name, newWallLinkOwner);
+                    WallTokenStore.Transfer(connection, name, newWallLinkOwner);
                 }
 
-                cleaner.DeleteRows(context, name);
-                context.Set<AccountEntity>().Where(e => e.Name == name).ExecuteDelete();
+                cleaner.DeleteRows(connection, name);
+                connection.Execute("DELETE FROM accounts WHERE name = @name", new { name });
                 return true;
             },
             cancellationToken
         );
+
+    /// <summary>
+    /// Sets a password from the command line and deletes the account's sessions, in a database of any release. Returns
+    /// false if the account does not exist.
+    /// </summary>
+    internal static bool ResetPassword(SqliteConnection connection, string user, string hash, DateTimeOffset at)
+    {
+        var updated = connection.Execute(
+            "UPDATE accounts SET password_hash = @hash, password_at = @at WHERE name = @user",
+            new { user, hash, at }
+        );
+        if (updated == 0)
+        {
+            return false;
+        }
+
+        SessionStore.DeleteAll(connection, user);
+        // An applied password file contains the old password or, if the caller can update it, the new one. The next
+        // startup must recognize both.
+        if (connection.HasTable("password_file"))
+        {
+            connection.Execute(
+                "INSERT INTO password_file (user, hash) SELECT user, @hash FROM password_file WHERE user = @user LIMIT 1",
+                new { user, hash }
+            );
+        }
+
+        return true;
+    }
 
     /// <summary>
     /// Returns the hashes of the password file's contents that were last applied to an account. There is more than one
@@ -191,75 +234,108 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
     /// </summary>
     internal Task<IReadOnlyList<string>> GetAppliedFileHashesAsync(string user, CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<string>>(
-            context => context.Set<AppliedPasswordEntity>().Where(e => e.UserName == user).Select(e => e.Hash).ToList(),
+            connection => connection.Query<string>("SELECT hash FROM password_file WHERE user = @user", new { user }).ToList(),
             cancellationToken
         );
 
     /// <summary>Stores one hash as the applied password and deletes the others.</summary>
     internal Task SetAppliedFileHashAsync(string user, string hash, CancellationToken cancellationToken) =>
-        db.WriteAsync(context => SetAppliedFileHash(context, user, hash), cancellationToken);
+        db.WriteAsync(connection => SetAppliedFileHash(connection, user, hash), cancellationToken);
 
     /// <summary>Creates or updates the account from the password file.</summary>
     internal Task SaveFromFileAsync(Account account, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                if (Find(context, account.Name) is { } before)
+                if (Find(connection, account.Name) is { } before)
                 {
-                    cleaner.RestrictRows(context, new(before, account));
+                    cleaner.RestrictRows(connection, new(before, account));
                 }
                 else
                 {
-                    cleaner.DeleteRows(context, account.Name);
+                    cleaner.DeleteRows(connection, account.Name);
                 }
 
-                Upsert(context, account);
-                SetAppliedFileHash(context, account.Name, account.PasswordHash);
+                Upsert(connection, account);
+                SetAppliedFileHash(connection, account.Name, account.PasswordHash);
             },
             cancellationToken
         );
 
-    private static void SetAppliedFileHash(AppDbContext context, string user, string hash)
+    private static void SetAppliedFileHash(SqliteConnection connection, string user, string hash)
     {
-        context.Set<AppliedPasswordEntity>().Where(e => e.UserName == user).ExecuteDelete();
-        context.Insert(new AppliedPasswordEntity { UserName = user, Hash = hash });
+        connection.Execute("DELETE FROM password_file WHERE user = @user", new { user });
+        connection.Execute("INSERT INTO password_file (user, hash) VALUES (@user, @hash)", new { user, hash });
     }
 
+    private static bool HasAccounts(SqliteConnection connection) =>
+        connection.ExecuteScalar<bool>("SELECT EXISTS (SELECT 1 FROM accounts)");
+
     // Only administrators with a password count, because they can sign in while the identity provider is down.
-    private static bool IsLastAdmin(AppDbContext context, AccountEntity account) =>
-        account is { Role: AccountRole.Admin, PasswordHash.Length: > 0 }
-        && !context
-            .Set<AccountEntity>()
-            .Any(e => e.Role == AccountRole.Admin && e.PasswordHash != "" && e.Name != account.Name);
+    private static bool IsLastAdmin(SqliteConnection connection, string name) =>
+        connection
+            .Query<string>("SELECT name FROM accounts WHERE role = 'Admin' AND password_hash <> ''")
+            .SequenceEqual([name], StringComparer.Ordinal);
 
-    private static void Upsert(AppDbContext context, Account account) =>
-        context.Upsert(ToEntity(account, context.Find<AccountEntity>(account.Name)));
+    private static AccountRow? FindRow(SqliteConnection connection, string name) =>
+        connection.QueryFirstOrDefault<AccountRow>("SELECT * FROM accounts WHERE name = @name", new { name });
 
-    private static Account ToAccount(AccountEntity row) =>
+    private static void Upsert(SqliteConnection connection, Account account)
+    {
+        if (!Update(connection, AccountRow.From(account)))
+        {
+            Insert(connection, account);
+        }
+    }
+
+    /// <summary>The account keeps its ID, and the times of its last session and warning.</summary>
+    private static bool Update(SqliteConnection connection, AccountRow row) =>
+        connection.Execute(
+            """
+            UPDATE accounts
+            SET role = @Role, scope = @Scope, password_hash = @PasswordHash, created_at = @CreatedAt, password_at = @PasswordAt
+            WHERE name = @Name
+            """,
+            row
+        ) > 0;
+}
+
+internal sealed record AccountRow(
+    Guid Id,
+    string Name,
+    AccountRole Role,
+    string? Scope,
+    string PasswordHash,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset PasswordAt,
+    DateTimeOffset? SeenAt,
+    DateTimeOffset? WarnedAt
+)
+{
+    public static AccountRow From(Account account) =>
+        new(
+            account.Id,
+            account.Name,
+            account.Role,
+            account.Scope?.ToJson(),
+            account.PasswordHash,
+            account.CreatedAt,
+            account.PasswordChangedAt,
+            account.LastSeenAt,
+            account.WarnedAt
+        );
+
+    public Account ToAccount() =>
         new()
         {
-            Id = row.Id,
-            Name = row.Name,
-            Role = row.Role,
-            Scope = AccessScope.FromJson(row.Scope),
-            PasswordHash = row.PasswordHash,
-            CreatedAt = row.CreatedAt,
-            PasswordChangedAt = row.PasswordChangedAt,
-            LastSeenAt = row.LastSeenAt,
-            WarnedAt = row.WarnedAt,
-        };
-
-    private static AccountEntity ToEntity(Account account, AccountEntity? existing) =>
-        new()
-        {
-            Id = existing?.Id ?? account.Id,
-            Name = account.Name,
-            Role = account.Role,
-            Scope = account.Scope?.ToJson(),
-            PasswordHash = account.PasswordHash,
-            CreatedAt = account.CreatedAt,
-            PasswordChangedAt = account.PasswordChangedAt,
-            LastSeenAt = existing?.LastSeenAt,
-            WarnedAt = existing?.WarnedAt,
+            Id = Id,
+            Name = Name,
+            Role = Role,
+            Scope = AccessScope.FromJson(Scope),
+            PasswordHash = PasswordHash,
+            CreatedAt = CreatedAt,
+            PasswordChangedAt = PasswordAt,
+            LastSeenAt = SeenAt,
+            WarnedAt = WarnedAt,
         };
 }

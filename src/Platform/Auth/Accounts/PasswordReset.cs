@@ -1,7 +1,6 @@
 using System.Data.Common;
 using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Identity;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Platform.Auth;
@@ -43,21 +42,11 @@ internal static class PasswordReset
             return null;
         }
 
-        // A running server waits only 5 seconds for the write lock. EF Core's first query builds the model and loads
-        // the query compiler, so run it before taking that lock.
-        if (
-            folderLock is null
-            && !OfflineAppDb.Read(folder, context => context.Set<AccountEntity>().Any(e => e.Name == user))
-        )
-        {
-            return null;
-        }
-
         // No migration is run, because a server of another version may be using these tables.
         var hash = hasher.HashPassword(account, password);
         var kinds = keepAccess ? CredentialKinds.ChatLink : CredentialKinds.All;
-        var revoked = OfflineAppDb.Write(folder, context =>
-            SavePassword(context, user, hash, now) ? CredentialStore.RevokeAll(context, user, kinds) : null
+        var revoked = OfflineAppDb.Write(folder, connection =>
+            AccountStore.ResetPassword(connection, user, hash, now) ? CredentialStore.RevokeAll(connection, user, kinds) : null
         );
         if (revoked is not null && folderLock is null)
         {
@@ -65,31 +54,6 @@ internal static class PasswordReset
         }
 
         return revoked;
-    }
-
-    private static bool SavePassword(AppDbContext context, string user, string hash, DateTimeOffset now)
-    {
-        var updated = context
-            .Set<AccountEntity>()
-            .Where(e => e.Name == user)
-            .ExecuteUpdate(s => s.SetProperty(e => e.PasswordHash, hash).SetProperty(e => e.PasswordChangedAt, now));
-        if (updated == 0)
-        {
-            return false;
-        }
-
-        context.Set<SessionEntity>().Where(e => e.UserName == user).ExecuteDelete();
-        // An applied password file contains the old password or, if the caller can update it, the new one. The next
-        // startup must recognize both.
-        if (
-            context.HasTable<AppliedPasswordEntity>()
-            && context.Set<AppliedPasswordEntity>().Any(e => e.UserName == user)
-        )
-        {
-            context.Insert(new AppliedPasswordEntity { UserName = user, Hash = hash });
-        }
-
-        return true;
     }
 
     internal static IDisposable? TryLockFolder(DataFolder folder)

@@ -5,7 +5,7 @@ namespace Jarvis.Platform.Auth;
 /// <summary>
 /// Verifies the password again before sensitive actions, so that they cannot be performed from an unattended browser.
 /// </summary>
-public sealed class ReauthenticationService(
+internal sealed class ReauthenticationService(
     SignInService inService,
     SessionService sessionService,
     DeviceCookieService deviceCookies,

@@ -60,7 +60,7 @@ internal static class RecentAuthenticationFilter
             return true;
         }
 
-        var policy = await services.GetRequiredService<SignInPolicyStore>().GetAsync(http.RequestAborted);
+        var policy = await services.GetRequiredService<Documents<StoredSignInPolicy>>().GetAsync(http.RequestAborted);
         return !policy.RequireRecentSignIn;
     }
 

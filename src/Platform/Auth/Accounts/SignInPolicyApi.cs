@@ -1,3 +1,4 @@
+using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -24,26 +25,34 @@ internal static class SignInPolicyApi
     }
 
     private static async Task<Ok<SignInPolicy>> GetAsync(
-        SignInPolicyStore store,
+        Documents<StoredSignInPolicy> policies,
+        VersionHeaders versions,
         CancellationToken cancellationToken
-    ) => TypedResults.Ok(await store.GetAsync(cancellationToken));
+    ) => TypedResults.Ok(versions.SendETag(await policies.GetVersionedAsync(cancellationToken)).ToView());
 
-    private static async Task<Ok<SignInPolicy>> SetAsync(
+    private static async Task<Results<Ok<SignInPolicy>, ProblemHttpResult>> SetAsync(
         SignInPolicy request,
         CurrentUser user,
-        SignInPolicyStore store,
+        Documents<StoredSignInPolicy> policies,
+        VersionHeaders versions,
         EventLog events,
         CancellationToken cancellationToken
     )
     {
-        await store.SaveAsync(request, cancellationToken);
+        var saved = await policies.PutAsync(new(request.RequireRecentSignIn), versions.IfMatch, cancellationToken);
+        if (saved.Failed)
+        {
+            return saved.Error.ToProblem();
+        }
+
+        var policy = versions.SendETag(saved.Value).ToView();
         events.PostUserEvent(
             "auth.policy-changed",
             Severity.Warning,
             user.Name,
-            $"{user.Name} turned {(request.RequireRecentSignIn ? "on" : "off")} the requirement of a recent sign-in for changes to access"
+            $"{user.Name} turned {(policy.RequireRecentSignIn ? "on" : "off")} the requirement of a recent sign-in for changes to access"
         );
-        return TypedResults.Ok(request);
+        return TypedResults.Ok(policy);
     }
 }
 

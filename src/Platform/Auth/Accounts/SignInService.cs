@@ -3,7 +3,7 @@ using Jarvis.Platform.Events;
 namespace Jarvis.Platform.Auth;
 
 /// <summary>Handles sign-in, re-authentication, password changes, token refresh and sign-out.</summary>
-public sealed partial class SignInService(
+internal sealed partial class SignInService(
     PasswordAuthenticator authenticator,
     SecondFactorVerifier secondFactors,
     EnrollmentRequirement enrollment,

@@ -1,4 +1,5 @@
 using Jarvis.Platform.Core;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Platform.Auth;
 
@@ -42,29 +43,29 @@ internal abstract class CredentialStore(CredentialKinds kind, string noun)
 
     private CredentialKinds Kind => kind;
 
-    public static List<Credential> ListAll(AppDbContext context, string user) =>
-        [.. Stores.SelectMany(store => store.List(context, user))];
+    public static List<Credential> ListAll(SqliteConnection connection, string user) =>
+        [.. Stores.SelectMany(store => store.List(connection, user))];
 
     /// <summary>Returns the credentials that were revoked.</summary>
-    public static List<Credential> RevokeAll(AppDbContext context, string user, CredentialKinds kinds)
+    public static List<Credential> RevokeAll(SqliteConnection connection, string user, CredentialKinds kinds)
     {
         List<Credential> revoked = [];
-        foreach (var store in Stores.Where(store => kinds.HasFlag(store.Kind) && store.Exists(context)))
+        foreach (var store in Stores.Where(store => kinds.HasFlag(store.Kind) && store.Exists(connection)))
         {
-            revoked.AddRange(store.List(context, user));
-            store.Revoke(context, user);
+            revoked.AddRange(store.List(connection, user));
+            store.Revoke(connection, user);
         }
 
         return revoked;
     }
 
     /// <summary>Whether the database has the table and the columns of this kind.</summary>
-    protected abstract bool Exists(AppDbContext context);
+    protected abstract bool Exists(SqliteConnection connection);
 
-    protected abstract IEnumerable<string> ListNames(AppDbContext context, string user);
+    protected abstract IEnumerable<string> ListNames(SqliteConnection connection, string user);
 
-    protected abstract void Revoke(AppDbContext context, string user);
+    protected abstract void Revoke(SqliteConnection connection, string user);
 
-    private IEnumerable<Credential> List(AppDbContext context, string user) =>
-        ListNames(context, user).Select(name => new Credential(kind, noun, name));
+    private IEnumerable<Credential> List(SqliteConnection connection, string user) =>
+        ListNames(connection, user).Select(name => new Credential(kind, noun, name));
 }

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Platform.Auth;
 
@@ -6,7 +7,7 @@ namespace Jarvis.Platform.Auth;
 /// <remarks>
 /// The result is cached on the session. Each change that could restrict a session ends that session instead.
 /// </remarks>
-public sealed class EnrollmentRequirement(SecondFactorStore store, AccountStore accounts)
+internal sealed class EnrollmentRequirement(SecondFactorStore store, Documents<SecondFactorPolicy> policies, AccountStore accounts)
 {
     /// <summary>Returns whether the session must enroll, or null if the database is unavailable.</summary>
     internal async ValueTask<bool?> EvaluateAsync(ActiveSession session, CancellationToken cancellationToken)
@@ -23,7 +24,7 @@ public sealed class EnrollmentRequirement(SecondFactorStore store, AccountStore 
 
         try
         {
-            var policy = await store.GetPolicyAsync(cancellationToken);
+            var policy = await policies.GetAsync(cancellationToken);
             return session.EnrollmentRequired = await AppliesAsync(
                 policy,
                 session.User,
@@ -40,11 +41,11 @@ public sealed class EnrollmentRequirement(SecondFactorStore store, AccountStore 
     /// <summary>For access without a session. Returns whether the account must enroll now.</summary>
     internal async Task<bool> AppliesToAccountAsync(string user, CancellationToken cancellationToken) =>
         await accounts.FindAccountAsync(user, cancellationToken) is { } account
-        && await AppliesAsync(await store.GetPolicyAsync(cancellationToken), user, account.Role, cancellationToken);
+        && await AppliesAsync(await policies.GetAsync(cancellationToken), user, account.Role, cancellationToken);
 
     /// <summary>An account without a password signs in through its identity provider, which checks the factors.</summary>
     internal async Task<bool> AppliesAsync(
-        SecondFactorPolicyEntity policy,
+        SecondFactorPolicy policy,
         string user,
         AccountRole role,
         CancellationToken cancellationToken

@@ -7,6 +7,7 @@ namespace Jarvis.Platform.Auth;
 /// <summary>Adds and removes the signed-in user's second factors. The caller verifies the password first.</summary>
 internal sealed class EnrollmentService(
     SecondFactorStore store,
+    Documents<SecondFactorPolicy> policies,
     UnsavedCodeAttempts unsavedAttempts,
     ChallengeCache challenges,
     SecretProtector protector,
@@ -27,7 +28,7 @@ internal sealed class EnrollmentService(
             unsavedAttempts.Apply(account.Row);
         }
 
-        var policy = await store.GetPolicyAsync(cancellationToken);
+        var policy = await policies.GetAsync(cancellationToken);
         return new(
             account is { HasTotp: true },
             [

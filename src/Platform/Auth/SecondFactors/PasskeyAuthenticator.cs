@@ -3,7 +3,7 @@ using System.Data.Common;
 namespace Jarvis.Platform.Auth;
 
 /// <summary>Prompts for an existing passkey and verifies the response. Each challenge works once.</summary>
-public sealed partial class PasskeyAuthenticator(
+internal sealed partial class PasskeyAuthenticator(
     SecondFactorStore store,
     ChallengeCache challenges,
     TimeProvider time,

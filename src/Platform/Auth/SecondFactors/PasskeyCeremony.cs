@@ -71,7 +71,7 @@ internal sealed class PasskeyCeremony : IDisposable
     }
 
     /// <summary>Returns the new passkey, or the reason why it was refused.</summary>
-    public async Task<Result<PasskeyEntity, string>> VerifyRegistrationAsync(
+    public async Task<Result<PasskeyRow, string>> VerifyRegistrationAsync(
         string state,
         string credential,
         string name,
@@ -96,7 +96,7 @@ internal sealed class PasskeyCeremony : IDisposable
             return "The account's second factors changed in the meantime. Try again.";
         }
 
-        var passkey = new PasskeyEntity
+        var passkey = new PasskeyRow
         {
             Id = Guid.NewGuid(),
             UserName = _account.Row.UserName,
@@ -116,7 +116,7 @@ internal sealed class PasskeyCeremony : IDisposable
     }
 
     /// <summary>Returns the passkey that signed, with its new signature counter, or the reason for the refusal.</summary>
-    public async Task<Result<PasskeyEntity, string>> VerifyAssertionAsync(string state, string credential)
+    public async Task<Result<PasskeyRow, string>> VerifyAssertionAsync(string state, string credential)
     {
         var result = await _handler.PerformAssertionAsync(
             new()

@@ -63,12 +63,12 @@ internal sealed class PasskeyUserStore(AccountFactors account, RelyingParty part
 
     public void Dispose() { }
 
-    public PasskeyEntity? Find(byte[] credentialId) =>
+    public PasskeyRow? Find(byte[] credentialId) =>
         account.GetPasskeys(party).FirstOrDefault(passkey => passkey.CredentialId.AsSpan().SequenceEqual(credentialId));
 
     private static NotSupportedException ReadOnly() => new("The passkey verifier cannot change accounts.");
 
-    private static UserPasskeyInfo ToInfo(PasskeyEntity passkey) =>
+    private static UserPasskeyInfo ToInfo(PasskeyRow passkey) =>
         new(
             passkey.CredentialId,
             passkey.PublicKey,

@@ -21,13 +21,13 @@ internal static class RecoveryCodes
         return (codes, string.Join(' ', codes.Select(code => Hash(user, code))));
     }
 
-    public static List<string> GetHashes(SecondFactorEntity row) =>
+    public static List<string> GetHashes(SecondFactorRow row) =>
         [.. row.RecoveryCodeHashes.Split(' ', StringSplitOptions.RemoveEmptyEntries)];
 
-    public static int CountUnused(SecondFactorEntity row) => GetHashes(row).Count;
+    public static int CountUnused(SecondFactorRow row) => GetHashes(row).Count;
 
     /// <summary>Removes the code from <paramref name="row"/> if it is valid. Ignores case, hyphens and spaces.</summary>
-    public static SecondFactorResult Consume(SecondFactorEntity row, string code)
+    public static SecondFactorResult Consume(SecondFactorRow row, string code)
     {
         var hashes = GetHashes(row);
         if (!hashes.Remove(Hash(row.UserName, code)))

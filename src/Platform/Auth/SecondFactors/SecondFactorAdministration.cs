@@ -6,6 +6,7 @@ namespace Jarvis.Platform.Auth;
 /// <summary>Lets administrators change the second-factor policy and reset an account's factors.</summary>
 internal sealed class SecondFactorAdministration(
     SecondFactorStore store,
+    Documents<SecondFactorPolicy> policies,
     EnrollmentRequirement requirement,
     SessionService sessionService,
     EmergencySignInGuard emergencyGuard,
@@ -13,18 +14,20 @@ internal sealed class SecondFactorAdministration(
     EventLog events
 )
 {
-    public async Task<SecondFactorPolicyView> GetPolicyAsync(CancellationToken cancellationToken)
+    public async Task<Versioned<SecondFactorPolicyView>> GetPolicyAsync(CancellationToken cancellationToken)
     {
-        var policy = await store.GetPolicyAsync(cancellationToken);
-        return new(
+        var (policy, version) = await policies.GetVersionedAsync(cancellationToken);
+        var view = new SecondFactorPolicyView(
             [.. Enum.GetValues<AccountRole>().Where(policy.IsRequiredFor)],
             policy.OperatorPasskeyApproval,
             await store.ListEnrolledUsersAsync(cancellationToken)
         );
+        return new(view, version);
     }
 
     public async Task<ApiError?> SetPolicyAsync(
         SecondFactorPolicyRequest request,
+        long? version,
         CurrentUser admin,
         CancellationToken cancellationToken
     )
@@ -37,14 +40,14 @@ internal sealed class SecondFactorAdministration(
             );
         }
 
-        var policy = new SecondFactorPolicyEntity
+        var requested = new SecondFactorPolicy
         {
             RequiredForViewers = request.RequiredRoles.Contains(AccountRole.Viewer),
             RequiredForOperators = request.RequiredRoles.Contains(AccountRole.Operator),
             RequiredForAdmins = request.RequiredRoles.Contains(AccountRole.Admin),
             OperatorPasskeyApproval = request.OperatorPasskeyApproval,
         };
-        if (await requirement.AppliesAsync(policy, admin.Name, admin.Role, cancellationToken))
+        if (await requirement.AppliesAsync(requested, admin.Name, admin.Role, cancellationToken))
         {
             return ApiError.Conflict(
                 "NO_SECOND_FACTOR",
@@ -52,7 +55,13 @@ internal sealed class SecondFactorAdministration(
             );
         }
 
-        await store.SavePolicyAsync(policy, cancellationToken);
+        var saved = await policies.PutAsync(requested, version, cancellationToken);
+        if (saved.Failed)
+        {
+            return saved.Error;
+        }
+
+        var policy = saved.Value.Value;
         var roles = string.Join(
             ", ",
             Enum.GetValues<AccountRole>().Where(policy.IsRequiredFor).Select(Policies.ForRole)

@@ -1,3 +1,4 @@
+using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -32,11 +33,13 @@ internal static class SecondFactorPolicyApi
 
     private static async Task<Ok<SecondFactorPolicyView>> GetAsync(
         SecondFactorAdministration administration,
+        VersionHeaders versions,
         CancellationToken cancellationToken
-    ) => TypedResults.Ok(await administration.GetPolicyAsync(cancellationToken));
+    ) => TypedResults.Ok(versions.SendETag(await administration.GetPolicyAsync(cancellationToken)));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> SetAsync(
         SecondFactorPolicyRequest request,
+        VersionHeaders versions,
         CurrentUser user,
         ReauthenticationService reauthentication,
         SecondFactorAdministration administration,
@@ -45,7 +48,7 @@ internal static class SecondFactorPolicyApi
     ) =>
         await reauthentication.VerifyAsync(context, user, request.Password, cancellationToken) is { } refusal
             ? refusal
-            : SecondFactorsApi.ToResult(await administration.SetPolicyAsync(request, user, cancellationToken));
+            : SecondFactorsApi.ToResult(await administration.SetPolicyAsync(request, versions.IfMatch, user, cancellationToken));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ResetAsync(
         string name,

@@ -1,57 +1,58 @@
 using System.Data.Common;
 using System.Security.Cryptography;
+using Dapper;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Platform.Auth;
 
 /// <summary>
-/// Stores second factors and their policy. Every method throws <see cref="DbException"/> while the database is
-/// unavailable.
+/// Stores second factors. Every method throws <see cref="DbException"/> while the database is unavailable.
 /// </summary>
-public sealed class SecondFactorStore(AppDb db)
+internal sealed class SecondFactorStore(AppDb db, Documents<SecondFactorPolicy> policies)
 {
     [Limit("Passkeys per account")]
     internal const int MaxPasskeys = 20;
 
     /// <summary>Returns the account's factors, or null if it has none.</summary>
     internal Task<AccountFactors?> FindAsync(string user, CancellationToken cancellationToken) =>
-        db.ReadAsync(context => Load(context, user) is { Count: > 0 } factors ? factors : null, cancellationToken);
+        db.ReadAsync(connection => Load(connection, user) is { Count: > 0 } factors ? factors : null, cancellationToken);
 
     /// <summary>Returns the account's factors, after creating its user handle if needed.</summary>
     internal Task<AccountFactors> GetOrCreateAsync(string user, CancellationToken cancellationToken) =>
-        db.WriteAsync(context => LoadOrCreate(context, user), cancellationToken);
+        db.WriteAsync(connection => LoadOrCreate(connection, user), cancellationToken);
 
     internal Task<List<string>> ListEnrolledUsersAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(
-            context =>
-                context
-                    .Set<SecondFactorEntity>()
-                    .Where(e => e.TotpSecret != null)
-                    .Select(e => e.UserName)
-                    .Union(context.Set<PasskeyEntity>().Select(e => e.UserName))
+            connection =>
+                connection
+                    .Query<string>("SELECT user FROM second_factors WHERE totp_secret IS NOT NULL UNION SELECT user FROM passkeys")
                     .ToList(),
             cancellationToken
         );
+
+    /// <summary>Returns the rows that have an authenticator app.</summary>
+    internal static List<SecondFactorRow> ListTotpSecrets(SqliteConnection connection) =>
+        connection.Query<SecondFactorRow>("SELECT user AS user_name, * FROM second_factors WHERE totp_secret IS NOT NULL").ToList();
 
     /// <summary>Reads, changes and saves the account's row in one transaction, so that a code works only once.</summary>
     /// <returns>The result of <paramref name="update"/>, or null if the account has no factor.</returns>
     internal Task<T?> UpdateAsync<T>(
         string user,
-        Func<SecondFactorEntity, T> update,
+        Func<SecondFactorRow, T> update,
         CancellationToken cancellationToken
     )
         where T : class =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                if (Load(context, user) is not { Count: > 0 } factors)
+                if (Load(connection, user) is not { Count: > 0 } factors)
                 {
                     return null;
                 }
 
                 var result = update(factors.Row);
-                context.Save(factors.Row);
+                Save(connection, factors.Row);
                 return result;
             },
             cancellationToken
@@ -66,15 +67,15 @@ public sealed class SecondFactorStore(AppDb db)
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                var factors = LoadOrCreate(context, user);
+                var factors = LoadOrCreate(connection, user);
                 var result = SetRecoveryCodesIfFirst(factors, recoveryCodeHashes);
                 factors.Row.TotpSecret = protectedSecret;
                 factors.Row.TotpLastStep = usedStep;
                 factors.Row.TotpFailures = 0;
                 factors.Row.TotpBlockedUntil = null;
-                context.Save(factors.Row);
+                Save(connection, factors.Row);
                 return result;
             },
             cancellationToken
@@ -82,16 +83,19 @@ public sealed class SecondFactorStore(AppDb db)
 
     /// <summary>Adds a passkey. The recovery codes are stored only with the first factor.</summary>
     internal Task<AddFactorResult> AddPasskeyAsync(
-        PasskeyEntity passkey,
+        PasskeyRow passkey,
         string recoveryCodeHashes,
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                var factors = LoadOrCreate(context, passkey.UserName);
-                var credentialId = passkey.CredentialId;
-                if (context.Set<PasskeyEntity>().Any(e => e.CredentialId == credentialId))
+                var factors = LoadOrCreate(connection, passkey.UserName);
+                var isDuplicate = connection.ExecuteScalar<bool>(
+                    "SELECT EXISTS (SELECT 1 FROM passkeys WHERE credential_id = @credentialId)",
+                    new { credentialId = (object)passkey.CredentialId }
+                );
+                if (isDuplicate)
                 {
                     return AddFactorResult.Duplicate;
                 }
@@ -102,8 +106,8 @@ public sealed class SecondFactorStore(AppDb db)
                 }
 
                 var result = SetRecoveryCodesIfFirst(factors, recoveryCodeHashes);
-                context.Save(factors.Row);
-                context.Insert(passkey);
+                Save(connection, factors.Row);
+                Insert(connection, passkey);
                 return result;
             },
             cancellationToken
@@ -117,18 +121,11 @@ public sealed class SecondFactorStore(AppDb db)
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync(
-            context =>
-            {
-                if (context.Find<PasskeyEntity>(id) is not { } passkey)
-                {
-                    return false;
-                }
-
-                passkey.SignCount = Math.Max(passkey.SignCount, signCount);
-                passkey.LastUsedAt = now;
-                context.Save(passkey);
-                return true;
-            },
+            connection =>
+                connection.Execute(
+                    "UPDATE passkeys SET sign_count = max(sign_count, @signCount), last_used_at = @now WHERE id = @id",
+                    new { id, signCount, now }
+                ) > 0,
             cancellationToken
         );
 
@@ -140,10 +137,10 @@ public sealed class SecondFactorStore(AppDb db)
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
                 if (
-                    Load(context, user) is not { } factors
+                    Load(connection, user) is not { } factors
                     || !(passkeyId is null ? factors.HasTotp : factors.Passkeys.Any(e => e.Id == passkeyId))
                 )
                 {
@@ -152,21 +149,21 @@ public sealed class SecondFactorStore(AppDb db)
 
                 if (factors.Count == 1)
                 {
-                    if (LoadPolicy(context).IsRequiredFor(role))
+                    if (policies.Get(connection).IsRequiredFor(role))
                     {
                         return RemoveFactorResult.Required;
                     }
 
-                    DeleteFactors(context, user);
+                    DeleteFactors(connection, user);
                 }
                 else if (passkeyId is { } id)
                 {
-                    context.Set<PasskeyEntity>().Where(e => e.Id == id).ExecuteDelete();
+                    connection.Execute("DELETE FROM passkeys WHERE id = @id", new { id });
                 }
                 else
                 {
                     factors.Row.TotpSecret = null;
-                    context.Save(factors.Row);
+                    Save(connection, factors.Row);
                 }
 
                 return RemoveFactorResult.Removed;
@@ -175,20 +172,19 @@ public sealed class SecondFactorStore(AppDb db)
         );
 
     internal Task<ResetFactorsResult> ResetAsync(string user, CancellationToken cancellationToken) =>
-        db.WriteAsync(context => Reset(context, user), cancellationToken);
+        db.WriteAsync(connection => Reset(connection, user), cancellationToken);
 
     /// <summary>Resets the factors from the command line, whether or not the server is running.</summary>
     internal static ResetFactorsResult ResetOffline(DataFolder folder, string user)
     {
         using var folderLock = PasswordReset.TryLockFolder(folder);
-        // This query also loads EF Core before the write lock is taken, for which a running server waits only briefly.
-        if (!OfflineAppDb.Read(folder, context => AccountExists(context, user)))
+        if (!OfflineAppDb.Read(folder, connection => AccountStore.Exists(connection, user)))
         {
             return ResetFactorsResult.UnknownAccount;
         }
 
-        var result = OfflineAppDb.Write(folder, context =>
-            context.HasTable<SecondFactorEntity>() ? Reset(context, user) : ResetFactorsResult.NoFactors
+        var result = OfflineAppDb.Write(folder, connection =>
+            connection.HasTable("second_factors") ? Reset(connection, user) : ResetFactorsResult.NoFactors
         );
         if (result is ResetFactorsResult.Reset)
         {
@@ -199,32 +195,23 @@ public sealed class SecondFactorStore(AppDb db)
         return result;
     }
 
-    internal Task<SecondFactorPolicyEntity> GetPolicyAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(LoadPolicy, cancellationToken);
-
-    internal Task SavePolicyAsync(SecondFactorPolicyEntity policy, CancellationToken cancellationToken) =>
-        db.WriteAsync(context => context.Upsert(policy), cancellationToken);
-
-    private static ResetFactorsResult Reset(AppDbContext context, string user)
+    private static ResetFactorsResult Reset(SqliteConnection connection, string user)
     {
-        if (Load(context, user) is not { Count: > 0 })
+        if (Load(connection, user) is not { Count: > 0 })
         {
-            return AccountExists(context, user) ? ResetFactorsResult.NoFactors : ResetFactorsResult.UnknownAccount;
+            return AccountStore.Exists(connection, user) ? ResetFactorsResult.NoFactors : ResetFactorsResult.UnknownAccount;
         }
 
-        DeleteFactors(context, user);
-        context.Set<SessionEntity>().Where(e => e.UserName == user).ExecuteDelete();
+        DeleteFactors(connection, user);
+        SessionStore.DeleteAll(connection, user);
         return ResetFactorsResult.Reset;
     }
 
-    private static void DeleteFactors(AppDbContext context, string user)
+    private static void DeleteFactors(SqliteConnection connection, string user)
     {
-        context.Set<PasskeyEntity>().Where(e => e.UserName == user).ExecuteDelete();
-        context.Set<SecondFactorEntity>().Where(e => e.UserName == user).ExecuteDelete();
+        connection.Execute("DELETE FROM passkeys WHERE user = @user", new { user });
+        connection.Execute("DELETE FROM second_factors WHERE user = @user", new { user });
     }
-
-    private static bool AccountExists(AppDbContext context, string user) =>
-        context.Set<AccountEntity>().Any(e => e.Name == user);
 
     private static AddFactorResult SetRecoveryCodesIfFirst(AccountFactors factors, string recoveryCodeHashes)
     {
@@ -237,25 +224,75 @@ public sealed class SecondFactorStore(AppDb db)
         return AddFactorResult.AddedFirst;
     }
 
-    private static SecondFactorPolicyEntity LoadPolicy(AppDbContext context) =>
-        context.Find<SecondFactorPolicyEntity>(SecondFactorPolicyEntity.SingleRowId) ?? new();
-
-    private static AccountFactors? Load(AppDbContext context, string user) =>
-        context.Find<SecondFactorEntity>(user) is { } row
-            ? new(row, context.Set<PasskeyEntity>().Where(e => e.UserName == user).OrderBy(e => e.CreatedAt).ToList())
-            : null;
-
-    private static AccountFactors LoadOrCreate(AppDbContext context, string user)
+    private static AccountFactors? Load(SqliteConnection connection, string user)
     {
-        if (Load(context, user) is { } existing)
+        var row = connection.QueryFirstOrDefault<SecondFactorRow>(
+            "SELECT user AS user_name, * FROM second_factors WHERE user = @user",
+            new { user }
+        );
+        if (row is null)
+        {
+            return null;
+        }
+
+        var passkeys = connection.Query<PasskeyRow>(
+            "SELECT user AS user_name, * FROM passkeys WHERE user = @user ORDER BY created_at",
+            new { user }
+        );
+        return new(row, [.. passkeys]);
+    }
+
+    private static AccountFactors LoadOrCreate(SqliteConnection connection, string user)
+    {
+        if (Load(connection, user) is { } existing)
         {
             return existing;
         }
 
-        var row = new SecondFactorEntity { UserName = user, UserHandle = RandomNumberGenerator.GetHexString(32) };
-        context.Insert(row);
+        var row = new SecondFactorRow { UserName = user, UserHandle = RandomNumberGenerator.GetHexString(32) };
+        connection.Execute(
+            """
+            INSERT INTO second_factors (user, user_handle, totp_last_step, totp_failures, recovery_code_hashes)
+            VALUES (@UserName, @UserHandle, 0, 0, '')
+            """,
+            row
+        );
         return new(row, []);
     }
+
+    private static void Save(SqliteConnection connection, SecondFactorRow row) =>
+        connection.Execute(
+            """
+            UPDATE second_factors
+            SET totp_secret = @TotpSecret, totp_last_step = @TotpLastStep, totp_failures = @TotpFailures,
+                totp_blocked_until = @TotpBlockedUntil, recovery_code_hashes = @RecoveryCodeHashes
+            WHERE user = @UserName
+            """,
+            row
+        );
+
+    private static void Insert(SqliteConnection connection, PasskeyRow passkey) =>
+        connection.Execute(
+            """
+            INSERT INTO passkeys
+                (id, user, name, host, credential_id, public_key, sign_count, transports, is_backup_eligible, created_at)
+            VALUES (@Id, @UserName, @Name, @Host, @credentialId, @publicKey, @SignCount, @Transports, @IsBackupEligible,
+                @CreatedAt)
+            """,
+            new
+            {
+                passkey.Id,
+                passkey.UserName,
+                passkey.Name,
+                passkey.Host,
+                credentialId = (object)passkey.CredentialId,
+                publicKey = (object)passkey.PublicKey,
+                passkey.SignCount,
+                passkey.Transports,
+                passkey.IsBackupEligible,
+                passkey.CreatedAt,
+            }
+        );
 }
 
 internal enum AddFactorResult

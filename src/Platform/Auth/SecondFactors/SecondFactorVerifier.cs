@@ -4,7 +4,7 @@ using Jarvis.Platform.Core;
 namespace Jarvis.Platform.Auth;
 
 /// <summary>Checks the second factor of a sign-in whose password is correct.</summary>
-public sealed partial class SecondFactorVerifier(
+internal sealed partial class SecondFactorVerifier(
     SecondFactorStore store,
     UnsavedCodeAttempts unsavedAttempts,
     PasskeyAuthenticator passkeys,
@@ -73,7 +73,7 @@ public sealed partial class SecondFactorVerifier(
     }
 
     private async Task<SecondFactorResult> UseCodeAsync(
-        SecondFactorEntity account,
+        SecondFactorRow account,
         string code,
         CancellationToken cancellationToken
     )
@@ -113,7 +113,7 @@ public sealed partial class SecondFactorVerifier(
         }
     }
 
-    private SecondFactorResult VerifyCode(SecondFactorEntity row, string code)
+    private SecondFactorResult VerifyCode(SecondFactorRow row, string code)
     {
         if (row.TotpSecret is null || !TotpCodes.IsWellFormed(code))
         {

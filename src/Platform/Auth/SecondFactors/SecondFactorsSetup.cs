@@ -1,9 +1,12 @@
+using Jarvis.Platform.Core;
+
 namespace Jarvis.Platform.Auth;
 
 internal static class SecondFactorsSetup
 {
     public static IServiceCollection AddSecondFactors(this IServiceCollection services) =>
         services
+            .AddDocuments(SecondFactorPolicy.Kind)
             .AddSingleton<SecondFactorStore>()
             .AddSingleton<ChallengeCache>()
             .AddSingleton<PasskeyAuthenticator>()

@@ -56,7 +56,7 @@ internal static class TotpCodes
     /// Verifies a code and records the attempt in <paramref name="row"/>. Failures count per account, whatever the
     /// address: six digits could otherwise be guessed from many addresses.
     /// </summary>
-    public static SecondFactorResult Verify(SecondFactorEntity row, string secret, string code, DateTimeOffset now)
+    public static SecondFactorResult Verify(SecondFactorRow row, string secret, string code, DateTimeOffset now)
     {
         // The clock may have been set back since the block began.
         if (row.TotpBlockedUntil > now + GetDelay(row.TotpFailures))

@@ -12,14 +12,14 @@ namespace Jarvis.Platform.Auth;
 public sealed partial class UnsavedCodeAttempts(DataFolder folder, TimeProvider time, ILogger<UnsavedCodeAttempts> log)
 {
     private const string StepPrefix = "step-";
-    private readonly ConcurrentDictionary<string, SecondFactorEntity> _rows = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, SecondFactorRow> _rows = new(StringComparer.Ordinal);
     private readonly long _startedAt = time.GetTimestamp();
 
     /// <summary>The last time step that an earlier process can have accepted.</summary>
     private long LastStepBeforeStart => TotpCodes.GetLastValidStep(time.GetUtcNow() - time.GetElapsedTime(_startedAt));
 
     /// <summary>Updates a stored row with the attempts that it lacks.</summary>
-    internal void Apply(SecondFactorEntity row)
+    internal void Apply(SecondFactorRow row)
     {
         var now = time.GetUtcNow();
         row.TotpLastStep = TotpCodes.IgnoreIfAhead(row.TotpLastStep, now);
@@ -48,7 +48,7 @@ public sealed partial class UnsavedCodeAttempts(DataFolder folder, TimeProvider 
     }
 
     /// <summary>Runs and records an attempt. Returns null if its code is valid, but could be used again.</summary>
-    internal SecondFactorResult? Record(SecondFactorEntity row, Func<SecondFactorEntity, SecondFactorResult> verify)
+    internal SecondFactorResult? Record(SecondFactorRow row, Func<SecondFactorRow, SecondFactorResult> verify)
     {
         Apply(row);
         var unusedHashes = RecoveryCodes.GetHashes(row);
@@ -77,7 +77,7 @@ public sealed partial class UnsavedCodeAttempts(DataFolder folder, TimeProvider 
     }
 
     /// <summary>Deletes the account's attempts, after a row that has them was saved.</summary>
-    internal void Delete(SecondFactorEntity row)
+    internal void Delete(SecondFactorRow row)
     {
         _rows.TryRemove(row.UserHandle, out _);
         try
@@ -93,11 +93,11 @@ public sealed partial class UnsavedCodeAttempts(DataFolder folder, TimeProvider 
         }
     }
 
-    private static string GetFilePrefix(SecondFactorEntity row) => $"used-code-{row.UserHandle}.";
+    private static string GetFilePrefix(SecondFactorRow row) => $"used-code-{row.UserHandle}.";
 
-    private string[] ListFiles(SecondFactorEntity row) => Directory.GetFiles(folder.Path, GetFilePrefix(row) + "*");
+    private string[] ListFiles(SecondFactorRow row) => Directory.GetFiles(folder.Path, GetFilePrefix(row) + "*");
 
-    private bool TryCreateFile(SecondFactorEntity row, string code)
+    private bool TryCreateFile(SecondFactorRow row, string code)
     {
         try
         {

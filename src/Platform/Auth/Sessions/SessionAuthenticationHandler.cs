@@ -9,7 +9,7 @@ namespace Jarvis.Platform.Auth;
 /// Authenticates a request as an active session by its bearer token, by the <c>jarvis_access_…</c> cookie under
 /// <c>/hubs</c>, or by a signed URL.
 /// </summary>
-public sealed class SessionAuthenticationHandler(
+internal sealed class SessionAuthenticationHandler(
     SessionService sessionService,
     AuthCookies cookies,
     SignedUrlService signedUrls,

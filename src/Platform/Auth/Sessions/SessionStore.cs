@@ -1,6 +1,7 @@
 using System.Data.Common;
+using Dapper;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Platform.Auth;
 
@@ -18,7 +19,7 @@ public sealed class SessionStore(AppDb db)
         try
         {
             await db.WriteAsync(
-                context => context.Set<SessionEntity>().Where(e => e.ExpiresAt <= now).ExecuteDelete(),
+                connection => connection.Execute("DELETE FROM sessions WHERE expires_at <= @now", new { now }),
                 cancellationToken
             );
         }
@@ -37,24 +38,31 @@ public sealed class SessionStore(AppDb db)
 
     public Task AddSessionAsync(StoredSession session, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                var row = new SessionEntity
-                {
-                    Id = session.Id,
-                    UserName = session.Wall is null ? session.User : null,
-                    WallTokenId = session.Wall?.Id,
-                    Seed = session.Seed,
-                    CreatedAt = session.CreatedAt,
-                    Address = session.Address,
-                    UserAgent = session.UserAgent,
-                    SsoEndsAt = session.SsoEndsAt,
-                    Generation = session.Generation,
-                    RotatedAt = session.RotatedAt,
-                    ExpiresAt = session.ExpiresAt,
-                };
-                context.Insert(row);
-                RecordActivity(context, row);
+                connection.Execute(
+                    """
+                    INSERT INTO sessions
+                        (id, user, wall, seed, created_at, address, agent, sso_ends_at, generation, rotated_at, expires_at)
+                    VALUES (@Id, @user, @wall, @seed, @CreatedAt, @Address, @UserAgent, @SsoEndsAt, @Generation,
+                        @RotatedAt, @ExpiresAt)
+                    """,
+                    new
+                    {
+                        session.Id,
+                        user = session.Wall is null ? session.User : null,
+                        wall = session.Wall?.Id,
+                        seed = (object)session.Seed,
+                        session.CreatedAt,
+                        session.Address,
+                        session.UserAgent,
+                        session.SsoEndsAt,
+                        session.Generation,
+                        session.RotatedAt,
+                        session.ExpiresAt,
+                    }
+                );
+                RecordActivity(connection, session);
             },
             cancellationToken
         );
@@ -62,83 +70,91 @@ public sealed class SessionStore(AppDb db)
     /// <summary>Stores the values that change when a session is renewed.</summary>
     public Task UpdateSessionAsync(StoredSession session, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
-                if (context.Find<SessionEntity>(session.Id) is not { } row)
+                var updated = connection.Execute(
+                    "UPDATE sessions SET generation = @Generation, rotated_at = @RotatedAt, expires_at = @ExpiresAt WHERE id = @Id",
+                    new { session.Id, session.Generation, session.RotatedAt, session.ExpiresAt }
+                );
+                if (updated > 0)
                 {
-                    return;
+                    RecordActivity(connection, session);
                 }
-
-                row.Generation = session.Generation;
-                row.RotatedAt = session.RotatedAt;
-                row.ExpiresAt = session.ExpiresAt;
-                context.Save(row);
-                RecordActivity(context, row);
             },
             cancellationToken
         );
 
     public Task RemoveSessionsAsync(IReadOnlyCollection<Guid> sessions, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
+            connection =>
             {
                 foreach (var id in sessions)
                 {
-                    context.Set<SessionEntity>().Where(e => e.Id == id).ExecuteDelete();
+                    connection.Execute("DELETE FROM sessions WHERE id = @id", new { id });
                 }
             },
             cancellationToken
         );
 
-    private static void RecordActivity(AppDbContext context, SessionEntity session)
+    internal static void DeleteAll(SqliteConnection connection, string user) =>
+        connection.Execute("DELETE FROM sessions WHERE user = @user", new { user });
+
+    private static void RecordActivity(SqliteConnection connection, StoredSession session)
     {
-        if (session.WallTokenId is { } tokenId)
+        if (session.Wall is { } wall)
         {
-            context
-                .Set<WallTokenEntity>()
-                .Where(e => e.Id == tokenId)
-                .ExecuteUpdate(s => s.SetProperty(e => e.LastUsedAt, session.RotatedAt));
+            connection.Execute("UPDATE wall_tokens SET used_at = @RotatedAt WHERE id = @Id", new { wall.Id, session.RotatedAt });
         }
         else
         {
-            context
-                .Set<AccountEntity>()
-                .Where(e => e.Name == session.UserName)
-                .ExecuteUpdate(s => s.SetProperty(e => e.LastSeenAt, session.RotatedAt));
+            connection.Execute("UPDATE accounts SET seen_at = @RotatedAt WHERE name = @User", new { session.User, session.RotatedAt });
         }
     }
 
-    private static IReadOnlyList<(StoredSession Session, AccountRole Role)> ReadSessions(AppDbContext context)
+    private static IReadOnlyList<(StoredSession Session, AccountRole Role)> ReadSessions(SqliteConnection connection)
     {
-        var rows =
-            from session in context.Set<SessionEntity>()
-            from account in context.Set<AccountEntity>().Where(e => e.Name == session.UserName).DefaultIfEmpty()
-            from wall in context.Set<WallTokenEntity>().Where(e => e.Id == session.WallTokenId).DefaultIfEmpty()
-            select new
-            {
-                Session = session,
-                Role = (AccountRole?)account.Role,
-                Wall = wall,
-            };
-        return
-        [
-            .. rows.AsEnumerable().Select(row => (ToSession(row.Session, row.Wall), row.Role ?? AccountRole.Viewer)),
-        ];
+        var rows = connection.Query<SessionRow>(
+            """
+            SELECT sessions.*, accounts.role, wall_tokens.name AS wall_name, wall_tokens.expires_at AS wall_expires_at
+            FROM sessions
+            LEFT JOIN accounts ON accounts.name = sessions.user
+            LEFT JOIN wall_tokens ON wall_tokens.id = sessions.wall
+            """
+        );
+        return [.. rows.Select(row => (ToSession(row), row.Role ?? AccountRole.Viewer))];
     }
 
-    private static StoredSession ToSession(SessionEntity row, WallTokenEntity? wall) =>
+    private static StoredSession ToSession(SessionRow row) =>
         new()
         {
             Id = row.Id,
-            User = row.UserName ?? $"wall:{wall!.Name}",
+            User = row.User ?? $"wall:{row.WallName}",
             Seed = row.Seed,
             CreatedAt = row.CreatedAt,
             Address = row.Address,
-            UserAgent = row.UserAgent,
+            UserAgent = row.Agent,
             SsoEndsAt = row.SsoEndsAt,
             Generation = row.Generation,
             RotatedAt = row.RotatedAt,
             ExpiresAt = row.ExpiresAt,
-            Wall = wall is null ? null : new(wall.Id, wall.ExpiresAt),
+            Wall = row.Wall is { } wall ? new(wall, row.WallExpiresAt) : null,
         };
 }
+
+/// <summary>A session of either a user, with the account's role, or a wall display, with its token.</summary>
+internal sealed record SessionRow(
+    Guid Id,
+    string? User,
+    AccountRole? Role,
+    Guid? Wall,
+    string? WallName,
+    DateTimeOffset? WallExpiresAt,
+    byte[] Seed,
+    DateTimeOffset CreatedAt,
+    string Address,
+    string Agent,
+    DateTimeOffset? SsoEndsAt,
+    int Generation,
+    DateTimeOffset RotatedAt,
+    DateTimeOffset ExpiresAt
+);

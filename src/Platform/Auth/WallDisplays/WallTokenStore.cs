@@ -1,6 +1,7 @@
 using System.Data.Common;
+using Dapper;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Platform.Auth;
 
@@ -9,25 +10,36 @@ namespace Jarvis.Platform.Auth;
 /// </summary>
 public sealed class WallTokenStore(AppDb db, TimeProvider time) : IDelegatedAccess
 {
+    private const string SelectTokens = "SELECT id, name, owner, created_at, used_at, expires_at FROM wall_tokens";
+
+    /// <summary>Matches the user's links. One without an owner counts for each administrator who can have created it.</summary>
+    private const string IsOwned = """
+        (owner = @user OR (owner IS NULL AND EXISTS (
+            SELECT 1 FROM accounts
+            WHERE accounts.name = @user AND accounts.role = 'Admin' AND accounts.created_at <= wall_tokens.created_at)))
+        """;
+
     public Task<IReadOnlyList<WallTokenView>> ListWallTokensAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<WallTokenView>>(
-            context =>
-                context
-                    .Set<WallTokenEntity>()
-                    .OrderBy(e => e.CreatedAt)
-                    .ThenBy(e => e.Name)
+            connection =>
+                connection
+                    .Query<WallTokenRow>($"{SelectTokens} ORDER BY created_at, name")
                     .ToList()
-                    .ConvertAll(row => ToView(context, row)),
+                    .ConvertAll(row => ToView(connection, row)),
             cancellationToken
         );
 
     /// <summary>Returns the token with this hash, even if it has expired.</summary>
     public Task<WallTokenView?> FindWallTokenAsync(byte[] hash, CancellationToken cancellationToken) =>
         db.ReadAsync(
-            context =>
-                context.Set<WallTokenEntity>().SingleOrDefault(e => e.Hash == hash) is { } row
-                    ? ToView(context, row)
-                    : null,
+            connection =>
+            {
+                var row = connection.QueryFirstOrDefault<WallTokenRow>(
+                    $"{SelectTokens} WHERE hash = @hash",
+                    new { hash = (object)hash }
+                );
+                return row is null ? null : ToView(connection, row);
+            },
             cancellationToken
         );
 
@@ -39,84 +51,68 @@ public sealed class WallTokenStore(AppDb db, TimeProvider time) : IDelegatedAcce
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync(
-            context =>
-            {
-                if (context.Set<WallTokenEntity>().Count() >= maxTokens)
-                {
-                    return false;
-                }
-
-                context.Insert(
-                    new WallTokenEntity
-                    {
-                        Id = token.Id,
-                        Name = token.Name,
-                        Owner = token.Owner,
-                        Hash = hash,
-                        CreatedAt = token.CreatedAt,
-                        ExpiresAt = token.ExpiresAt,
-                    }
-                );
-                return true;
-            },
+            connection =>
+                connection.Execute(
+                    """
+                    INSERT INTO wall_tokens (id, name, owner, hash, created_at, expires_at)
+                    SELECT @Id, @Name, @Owner, @hash, @CreatedAt, @ExpiresAt
+                    WHERE (SELECT count(*) FROM wall_tokens) < @maxTokens
+                    """,
+                    new { token.Id, token.Name, token.Owner, hash = (object)hash, token.CreatedAt, token.ExpiresAt, maxTokens }
+                ) > 0,
             cancellationToken
         );
 
     /// <summary>Removes a token and its sessions. Returns false if it does not exist.</summary>
     public Task<bool> RemoveWallTokenAsync(Guid id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context => context.Set<WallTokenEntity>().Where(e => e.Id == id).ExecuteDelete() > 0,
+            connection => connection.Execute("DELETE FROM wall_tokens WHERE id = @id", new { id }) > 0,
             cancellationToken
         );
 
     public Task SetOwnerAsync(Guid id, string owner, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context
-                    .Set<WallTokenEntity>()
-                    .Where(e => e.Id == id && e.Owner == null)
-                    .ExecuteUpdate(s => s.SetProperty(e => e.Owner, owner)),
+            connection =>
+                connection.Execute("UPDATE wall_tokens SET owner = @owner WHERE id = @id AND owner IS NULL", new { id, owner }),
             cancellationToken
         );
 
-    /// <summary>Returns the user's links. One without an owner counts for each administrator who can have created it.</summary>
-    internal static IQueryable<WallTokenEntity> QueryOwned(AppDbContext context, string user)
-    {
-        var admins = context
-            .Set<AccountEntity>()
-            .Where(account => account.Name == user && account.Role == AccountRole.Admin);
-        return context
-            .Set<WallTokenEntity>()
-            .Where(e => e.Owner == user || (e.Owner == null && admins.Any(admin => admin.CreatedAt <= e.CreatedAt)));
-    }
+    internal static List<string> ListOwnedNames(SqliteConnection connection, string user) =>
+        connection.Query<string>($"SELECT name FROM wall_tokens WHERE {IsOwned}", new { user }).ToList();
 
-    internal static void Transfer(AppDbContext context, string owner, string newOwner) =>
-        QueryOwned(context, owner).ExecuteUpdate(s => s.SetProperty(e => e.Owner, newOwner));
+    internal static void DeleteOwned(SqliteConnection connection, string user) =>
+        connection.Execute($"DELETE FROM wall_tokens WHERE {IsOwned}", new { user });
 
-    void IAccountData.DeleteRows(AppDbContext context, string userName) =>
-        QueryOwned(context, userName).ExecuteDelete();
+    internal static void Transfer(SqliteConnection connection, string user, string newOwner) =>
+        connection.Execute($"UPDATE wall_tokens SET owner = @newOwner WHERE {IsOwned}", new { user, newOwner });
 
-    IReadOnlyList<string> IDelegatedAccess.RestrictRows(AppDbContext context, AccessChange change)
-    {
-        if (change.Role >= AccountRole.Viewer && change.Scope is null)
-        {
-            return [];
-        }
+    void IAccountData.DeleteRows(SqliteConnection connection, string userName) => DeleteOwned(connection, userName);
 
-        var user = change.User;
-        var owned = context.Set<WallTokenEntity>().Where(e => e.Owner == user);
-        var names = owned.Select(e => e.Name).ToList();
-        owned.ExecuteDelete();
-        return names.ConvertAll(name => $"revoked the wall link {name}");
-    }
+    IReadOnlyList<string> IDelegatedAccess.RestrictRows(SqliteConnection connection, AccessChange change) =>
+        change.Role >= AccountRole.Viewer && change.Scope is null
+            ? []
+            : Revoke(connection, change.User).ConvertAll(name => $"revoked the wall link {name}");
 
-    private WallTokenView ToView(AppDbContext context, WallTokenEntity row) =>
-        new(row.Id, row.Name, row.CreatedAt, row.LastUsedAt, row.ExpiresAt)
+    /// <summary>Deletes the links whose owner is known to be this user, and returns their names.</summary>
+    private static List<string> Revoke(SqliteConnection connection, string user) =>
+        connection.Query<string>("DELETE FROM wall_tokens WHERE owner = @user RETURNING name", new { user }).ToList();
+
+    private WallTokenView ToView(SqliteConnection connection, WallTokenRow row) =>
+        new(row.Id, row.Name, row.CreatedAt, row.UsedAt, row.ExpiresAt)
         {
             Owner = row.Owner,
-            IsSuspended = row.Owner is not null && !CanSeeAllClusters(AccountStore.Find(context, row.Owner)),
+            IsSuspended = row.Owner is not null && !CanSeeAllClusters(AccountStore.Find(connection, row.Owner)),
         };
 
     private bool CanSeeAllClusters(Account? owner) =>
         owner is { Role: >= AccountRole.Viewer, Scope: null } && !owner.IsSignInOverdue(time.GetUtcNow());
 }
+
+internal sealed record WallTokenRow(
+    Guid Id,
+    string Name,
+    string? Owner,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset? UsedAt,
+    DateTimeOffset? ExpiresAt
+);

@@ -13,6 +13,8 @@ internal sealed class AccountRevocations(RawDatabase restored, ReplacedData repl
     [
         ("chats", "person"),
         ("memories", "person"),
+        ("documents", "owner"),
+        // Before format 6.
         ("standing_requests", "user_name"),
     ];
 
@@ -110,11 +112,11 @@ internal sealed class AccountRevocations(RawDatabase restored, ReplacedData repl
 
     private void PauseSchedules(string name)
     {
-        const string pause = """
-            UPDATE schedules SET paused = 1, next_run_at = NULL
-            WHERE next_run_at IS NOT NULL AND $0 IN (owner, json_extract(approval, '$.approvedBy'))
-            """;
-        if (restored.HasTable("schedules") && restored.Run(pause, name) > 0)
+        var active = RawSchedules
+            .Read(restored)
+            .FindAll(schedule => schedule["next_run_at"] is not null && RawSchedules.IsCreatorOrApprover(schedule, name));
+        active.ForEach(schedule => RawSchedules.Pause(restored, schedule));
+        if (active.Count > 0)
         {
             changes.Add($"Paused the schedules of {name}.");
         }

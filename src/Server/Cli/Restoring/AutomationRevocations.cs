@@ -10,15 +10,14 @@ namespace Jarvis.Server.Cli;
 /// </summary>
 internal sealed class AutomationRevocations(RawDatabase restored, ReplacedData replaced, List<string> changes)
 {
-    private const string Schedules = "schedules";
     private const string PowerTable = "power_settings";
     private const string PowerKind = "power-settings";
 
     public void Apply()
     {
-        foreach (var schedule in restored.ReadTable(Schedules))
+        foreach (var schedule in RawSchedules.Read(restored))
         {
-            if (replaced.Find(Schedules, schedule, "id") is { } current)
+            if (replaced.Schedules.Find(other => other.Matches(schedule, "id")) is { } current)
             {
                 KeepPaused(schedule, current);
                 KeepNarrowerScope(schedule, current);
@@ -55,7 +54,7 @@ internal sealed class AutomationRevocations(RawDatabase restored, ReplacedData r
         // In an older folder, the schedule can have been resumed since.
         if (replaced.IsNewer && current.GetNumber("paused") != 0 && schedule["next_run_at"] is not null)
         {
-            restored.Run("UPDATE schedules SET paused = 1, next_run_at = NULL WHERE id = $0", schedule["id"]);
+            RawSchedules.Pause(restored, schedule);
             changes.Add($"Paused a schedule of {schedule.GetText("owner")}.");
         }
     }
@@ -64,9 +63,8 @@ internal sealed class AutomationRevocations(RawDatabase restored, ReplacedData r
     {
         var scope = AccessScope.FromJson(schedule["scope"] as string);
         var narrowed = AccessScope.Intersect(scope, AccessScope.FromJson(current["scope"] as string));
-        if (narrowed is not null && narrowed != scope && restored.HasColumn(Schedules, "scope"))
+        if (narrowed is not null && narrowed != scope && RawSchedules.TrySetScope(restored, schedule, narrowed))
         {
-            restored.Run("UPDATE schedules SET scope = $1 WHERE id = $0", schedule["id"], narrowed.ToJson());
             changes.Add($"Narrowed the scope of a schedule of {schedule.GetText("owner")} ({narrowed}).");
         }
     }

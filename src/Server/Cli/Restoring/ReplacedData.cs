@@ -21,12 +21,11 @@ internal sealed class ReplacedData
         "oauth_clients",
         "oauth_grants",
         "messenger_links",
-        "schedules",
         "power_settings",
     ];
 
     /// <summary>The kinds of documents that have replaced some of these tables.</summary>
-    private static readonly string[] DocumentKinds = ["power-settings"];
+    private static readonly string[] DocumentKinds = ["second-factor-policy", "oidc-provider", "power-settings"];
 
     private readonly Dictionary<string, List<RawRow>> _rows;
     private readonly Dictionary<string, List<RawRow>> _documents;
@@ -47,10 +46,13 @@ internal sealed class ReplacedData
         Folder = folder;
         _rows = Tables.ToDictionary(table => table, database.ReadTable, StringComparer.Ordinal);
         _documents = DocumentKinds.ToDictionary(kind => kind, database.ReadDocuments, StringComparer.Ordinal);
+        Schedules = RawSchedules.Read(database);
         _divergedAt = FindDivergence(folder, restored);
     }
 
     public DataFolder Folder { get; }
+
+    public List<RawRow> Schedules { get; }
 
     /// <summary>
     /// Whether this folder continues the backup. Otherwise it comes from an older backup or snapshot, and its rows can be

@@ -19,7 +19,8 @@ internal sealed class SignInRevocations(
     private const string Factors = "second_factors";
     private const string Passkeys = "passkeys";
     private const string Policy = "second_factor_policy";
-    private const string Provider = "oidc_provider";
+    private const string ProviderTable = "oidc_provider";
+    private const string ProviderKind = "oidc-provider";
 
     public void Apply()
     {
@@ -69,34 +70,65 @@ internal sealed class SignInRevocations(
         }
     }
 
+    private static SecondFactorPolicy? ReadPolicy(List<RawRow> documents, List<RawRow> rows)
+    {
+        if (documents is [var document])
+        {
+            return JsonSerializer.Deserialize(document.GetText("json"), SecondFactorPolicy.Kind.Json);
+        }
+
+        return rows is [var row]
+            ? new(
+                row.GetNumber("required_for_viewers") != 0,
+                row.GetNumber("required_for_operators") != 0,
+                row.GetNumber("required_for_admins") != 0,
+                row.GetNumber("operator_passkey_approval") != 0
+            )
+            : null;
+    }
+
     private void KeepStricterPolicy()
     {
-        const string tighten = """
-            UPDATE second_factor_policy SET
-                required_for_viewers = max(required_for_viewers, $0),
-                required_for_operators = max(required_for_operators, $1),
-                required_for_admins = max(required_for_admins, $2),
-                operator_passkey_approval = min(operator_passkey_approval, $3)
-            WHERE required_for_viewers < $0 OR required_for_operators < $1 OR required_for_admins < $2
-                OR operator_passkey_approval > $3
-            """;
-        if (replaced.GetRows(Policy) is not [var policy])
+        var kind = SecondFactorPolicy.Kind.Name;
+        if (ReadPolicy(replaced.GetDocuments(kind), replaced.GetRows(Policy)) is not { } current)
         {
             return;
         }
 
-        restored.Run("INSERT OR IGNORE INTO second_factor_policy VALUES ($0, 0, 0, 0, 0)", policy["id"]);
-        var changed = restored.Run(
-            tighten,
-            policy["required_for_viewers"],
-            policy["required_for_operators"],
-            policy["required_for_admins"],
-            policy["operator_passkey_approval"]
+        var earlier = ReadPolicy(restored.ReadDocuments(kind), restored.ReadTable(Policy)) ?? new();
+        var stricter = new SecondFactorPolicy(
+            earlier.RequiredForViewers || current.RequiredForViewers,
+            earlier.RequiredForOperators || current.RequiredForOperators,
+            earlier.RequiredForAdmins || current.RequiredForAdmins,
+            earlier.OperatorPasskeyApproval && current.OperatorPasskeyApproval
         );
-        if (changed > 0)
+        if (stricter != earlier)
         {
+            SavePolicy(stricter);
             changes.Add("Kept the stricter two-factor policy.");
         }
+    }
+
+    private void SavePolicy(SecondFactorPolicy policy)
+    {
+        // The policy had a table before format 6.
+        if (restored.HasTable(Policy))
+        {
+            restored.Run(
+                "INSERT OR REPLACE INTO second_factor_policy VALUES (1, $0, $1, $2, $3)",
+                policy.RequiredForViewers,
+                policy.RequiredForOperators,
+                policy.RequiredForAdmins,
+                policy.OperatorPasskeyApproval
+            );
+            return;
+        }
+
+        restored.Run(
+            "INSERT INTO documents (kind, id, json) VALUES ($0, '', $1) ON CONFLICT (kind, id) DO UPDATE SET json = $1",
+            SecondFactorPolicy.Kind.Name,
+            JsonSerializer.Serialize(policy, SecondFactorPolicy.Kind.Json)
+        );
     }
 
     // The next sign-in would otherwise give an account the role of its earlier mapping.
@@ -111,12 +143,13 @@ internal sealed class SignInRevocations(
             );
         }
 
-        if (ReadSettings(restored.ReadTable(Provider)) is not { } earlier)
+        var documents = restored.ReadDocuments(ProviderKind);
+        if (ReadSettings(documents, restored.ReadTable(ProviderTable)) is not { } earlier)
         {
             return;
         }
 
-        var current = ReadSettings(replaced.GetRows(Provider));
+        var current = ReadSettings(replaced.GetDocuments(ProviderKind), replaced.GetRows(ProviderTable));
         var settings = earlier with
         {
             Enabled = earlier.Enabled && current is { Enabled: true } && current.Issuer == earlier.Issuer,
@@ -124,11 +157,7 @@ internal sealed class SignInRevocations(
         };
         if (settings.Enabled != earlier.Enabled || !settings.Mappings.SequenceEqual(earlier.Mappings))
         {
-            restored.Run(
-                "UPDATE oidc_provider SET settings = json_set(settings, '$.enabled', json($0), '$.mappings', json($1))",
-                settings.Enabled ? "true" : "false",
-                JsonSerializer.SerializeToNode(settings, OidcJson.Default.OidcSettings)!["mappings"]!.ToJsonString()
-            );
+            WriteSettings(documents.FirstOrDefault(), settings);
             changes.Add(
                 settings.Enabled == earlier.Enabled
                     ? "Kept the current group mappings of single sign-on."
@@ -137,8 +166,27 @@ internal sealed class SignInRevocations(
         }
     }
 
-    private static OidcSettings? ReadSettings(List<RawRow> providers) =>
-        providers is [var provider]
-            ? JsonSerializer.Deserialize(provider.GetText("settings"), OidcJson.Default.OidcSettings)
-            : null;
+    private void WriteSettings(RawRow? document, OidcSettings settings)
+    {
+        var mappings = JsonSerializer.SerializeToNode(settings, OidcJson.Default.OidcSettings)!["mappings"]!;
+        if (document is not null)
+        {
+            restored.SetDocumentField(document, "$.enabled", settings.Enabled);
+            restored.SetDocumentField(document, "$.mappings", mappings);
+            return;
+        }
+
+        restored.Run(
+            "UPDATE oidc_provider SET settings = json_set(settings, '$.enabled', json($0), '$.mappings', json($1))",
+            settings.Enabled ? "true" : "false",
+            mappings.ToJsonString()
+        );
+    }
+
+    // Before format 6, the provider had its own table.
+    private static OidcSettings? ReadSettings(List<RawRow> documents, List<RawRow> rows)
+    {
+        var json = documents.FirstOrDefault()?.GetText("json") ?? rows.FirstOrDefault()?.GetText("settings");
+        return json is null ? null : JsonSerializer.Deserialize(json, OidcJson.Default.OidcSettings);
+    }
 }

@@ -35,14 +35,14 @@ internal sealed class ButtonSelector(
             ? (id, action)
             : null;
 
-    public static string FormatData(PromptEntity prompt, ButtonAction action) => $"{prompt.Id}:{action}";
+    public static string FormatData(PromptRow prompt, ButtonAction action) => $"{prompt.Id}:{action}";
 
-    public bool HasExpired(PromptEntity prompt) => time.GetUtcNow() - prompt.CreatedAt > Lifetime;
+    public bool HasExpired(PromptRow prompt) => time.GetUtcNow() - prompt.CreatedAt > Lifetime;
 
     public async Task<IReadOnlyList<MessageButton>> SelectAsync(
         MessengerBot bot,
         LinkedUser user,
-        PromptEntity prompt,
+        PromptRow prompt,
         CancellationToken cancellationToken
     )
     {
@@ -60,7 +60,7 @@ internal sealed class ButtonSelector(
     }
 
     /// <summary>Returns the prompt's problem if it is open and in the current scope.</summary>
-    public async Task<Problem?> FindProblemAsync(PromptEntity prompt, CancellationToken cancellationToken)
+    public async Task<Problem?> FindProblemAsync(PromptRow prompt, CancellationToken cancellationToken)
     {
         var open = await problems.ListOpenAsync(null, cancellationToken);
         return open.FirstOrDefault(problem => problem.Id == prompt.SubjectId);
@@ -104,7 +104,7 @@ internal sealed class ButtonSelector(
     }
 
     private IEnumerable<(ButtonAction Action, string Label)> SelectForApproval(
-        PromptEntity prompt,
+        PromptRow prompt,
         Caller.Messenger caller
     )
     {

@@ -56,7 +56,7 @@ internal sealed class PressHandler(
         }
     }
 
-    private bool IsPressOf(PromptEntity prompt, LinkedUser user, ButtonPress press) =>
+    private bool IsPressOf(PromptRow prompt, LinkedUser user, ButtonPress press) =>
         prompt.UserName == user.Name
         && prompt.ChatId == press.ChatId
         && (prompt.MessageId is null || prompt.MessageId == press.MessageId)
@@ -66,7 +66,7 @@ internal sealed class PressHandler(
     private async Task<string?> RunAsync(
         MessengerBot bot,
         LinkedUser user,
-        PromptEntity prompt,
+        PromptRow prompt,
         ButtonAction action,
         CancellationToken cancellationToken
     )
@@ -146,7 +146,7 @@ internal sealed class PressHandler(
 
     private async Task<string?> DecideAsync(
         Caller.Messenger caller,
-        PromptEntity prompt,
+        PromptRow prompt,
         ButtonAction action,
         CancellationToken cancellationToken
     )

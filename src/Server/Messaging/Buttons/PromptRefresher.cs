@@ -35,7 +35,7 @@ internal sealed class PromptRefresher(
             var user = users.FirstOrDefault(u =>
                 !u.IsSuspended && u.Name == group.Key.UserName && u.ChatId == group.Key.ChatId
             );
-            List<PromptEntity> closed = [];
+            List<PromptRow> closed = [];
             foreach (var prompt in group)
             {
                 if (!await UpdateButtonsAsync(bot, user, prompt, cancellationToken))
@@ -62,7 +62,7 @@ internal sealed class PromptRefresher(
     private async Task<bool> UpdateButtonsAsync(
         MessengerBot bot,
         LinkedUser? user,
-        PromptEntity prompt,
+        PromptRow prompt,
         CancellationToken cancellationToken
     )
     {
@@ -92,7 +92,7 @@ internal sealed class PromptRefresher(
     private async Task SendRenewedPlanAsync(
         MessengerBot bot,
         LinkedUser user,
-        PromptEntity closed,
+        PromptRow closed,
         CancellationToken cancellationToken
     )
     {
@@ -114,7 +114,7 @@ internal sealed class PromptRefresher(
         }
     }
 
-    private bool MayBeUnloaded(PromptEntity prompt) =>
+    private bool MayBeUnloaded(PromptRow prompt) =>
         problems.Error is not null
         || (prompt.CreatedAt <= _startedAt && time.GetUtcNow() - _startedAt < ReconciliationTime);
 
@@ -122,7 +122,7 @@ internal sealed class PromptRefresher(
     private async Task<bool> TryFinishAsync(
         MessengerBot bot,
         LinkedUser user,
-        List<PromptEntity> closed,
+        List<PromptRow> closed,
         CancellationToken cancellationToken
     )
     {

@@ -62,7 +62,7 @@ internal sealed class PromptSender(
     private async Task SendAsync(
         MessengerBot bot,
         LinkedUser user,
-        PromptEntity prompt,
+        PromptRow prompt,
         string text,
         CancellationToken cancellationToken
     )

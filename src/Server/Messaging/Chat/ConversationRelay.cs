@@ -96,7 +96,7 @@ internal sealed partial class ConversationRelay(
         }
     }
 
-    private static void Advance(MessengerLinkEntity link, ChatLine line)
+    private static void Advance(MessengerLinkRow link, ChatLine line)
     {
         link.RelayedLine = line.Number;
         // The user has continued the conversation in the dashboard. The chat service must not get those answers.

@@ -12,7 +12,7 @@ namespace Jarvis.Server.Messaging;
 /// <summary>Links accounts with one-time codes, which are kept only in memory, and unlinks them.</summary>
 internal sealed class LinkService(
     MessengerLinkStore links,
-    MessengerStore store,
+    Documents<MessengerSettings> store,
     MessengerConnection connection,
     OutputSignal outputSignal,
     EventLog events,
@@ -51,7 +51,7 @@ internal sealed class LinkService(
 
     public async Task<MessengerAccountView> GetAsync(string userName, CancellationToken cancellationToken)
     {
-        var settings = await store.GetSettingsAsync(cancellationToken);
+        var settings = await store.GetAsync(cancellationToken);
         var link = (await ListAsync(cancellationToken)).FirstOrDefault(link => link.User == userName);
         return new(settings.Enabled ? settings.BotName : null, link);
     }
@@ -76,7 +76,7 @@ internal sealed class LinkService(
             time.GetTimestamp()
         );
         _codes[user.Name] = pending;
-        var botName = (await store.GetSettingsAsync(cancellationToken)).BotName;
+        var botName = (await store.GetAsync(cancellationToken)).BotName;
         return new MessengerLinkCode(
             pending.Code,
             bot.Messenger.CreateStartLink(botName, pending.Code),
@@ -115,7 +115,7 @@ internal sealed class LinkService(
             }
         }
 
-        var link = new MessengerLinkEntity
+        var link = new MessengerLinkRow
         {
             UserName = userName,
             ChatId = message.ChatId,

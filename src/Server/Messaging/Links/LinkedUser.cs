@@ -3,7 +3,7 @@ using Jarvis.Safety;
 namespace Jarvis.Server.Messaging;
 
 /// <summary>A link with the role and scope that its account has now. Read it again for each update.</summary>
-internal sealed record LinkedUser(MessengerLinkEntity Link, Guid AccountId, Role Role, AccessScope? Scope)
+internal sealed record LinkedUser(MessengerLinkRow Link, Guid AccountId, Role Role, AccessScope? Scope)
 {
     public string Name => Link.UserName;
 

@@ -201,10 +201,10 @@ public sealed class ClockJumpTests
 
     private static async Task SignInAsync(ToolRig rig) => rig.Cluster.Signed = await rig.Cluster.Server.SignInAsync();
 
-    private static async Task<ScheduleEntity> GetScheduleAsync(ToolRig rig) =>
+    private static async Task<StoredSchedule> GetScheduleAsync(ToolRig rig) =>
         Assert.Single(await rig.GetStore().ListAsync(ToolRig.Cancellation));
 
-    private static Task<List<StandingRequestEntity>> ListRequestsAsync(ToolRig rig) =>
+    private static Task<List<StandingRequest>> ListRequestsAsync(ToolRig rig) =>
         rig.Cluster.Server.Services.GetRequiredService<StandingRequestStore>().ListAsync(ToolRig.Cancellation);
 
     private async Task<ToolRig> StartAsync() =>

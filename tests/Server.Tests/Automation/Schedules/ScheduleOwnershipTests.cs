@@ -100,8 +100,8 @@ public sealed class ScheduleOwnershipTests(SharedServers shared) : IClassFixture
         )!;
         for (var count = 1; count < ScheduleStore.MaxSchedulesPerUser; count++)
         {
-            schedule.Id = $"copy{count}";
-            Assert.Null(await rig.GetStore().AddAsync(schedule, hasUserLimit: true, ToolRig.Cancellation));
+            var copy = schedule with { Id = $"copy{count}" };
+            Assert.Null(await rig.GetStore().AddAsync(copy, hasUserLimit: true, ToolRig.Cancellation));
         }
 
         var (_, answer) = await rig.CallAsync(
@@ -145,14 +145,14 @@ public sealed class ScheduleOwnershipTests(SharedServers shared) : IClassFixture
 
         AppDbMigrator.Migrate(connection, AppDbMigrator.Migrations, TimeProvider.System);
 
-        Assert.Equal(isOwnerDeleted, Holds("owner_deleted"));
-        Assert.Equal(isPaused, Holds("paused"));
-        Assert.Equal(isPaused, Holds("paused_reason IS NOT NULL"));
-        Assert.True(Holds(isPaused ? "next_run_at IS NULL" : "next_run_at = 99"));
+        Assert.Equal(isOwnerDeleted, Holds("json ->> 'ownerDeleted'"));
+        Assert.Equal(isPaused, Holds("json ->> 'paused'"));
+        Assert.Equal(isPaused, Holds("json ->> 'pausedReason' IS NOT NULL"));
+        Assert.True(Holds(isPaused ? "json ->> 'nextRunAt' IS NULL" : "json ->> 'nextRunAt' = '1970-01-01T00:00:00.099Z'"));
 
         bool Holds(string condition)
         {
-            using var query = connection.Command($"SELECT {condition} FROM schedules");
+            using var query = connection.Command($"SELECT {condition} FROM documents WHERE kind = 'schedule'");
             return query.ExecuteScalar() is 1L;
         }
     }

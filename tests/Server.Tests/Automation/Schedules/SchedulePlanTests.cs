@@ -145,7 +145,7 @@ public sealed class SchedulePlanTests(SharedServers shared) : IClassFixture<Shar
         var rig = await shared.GetToolRigAsync();
         var id = await rig.ScheduleAsync("start_vm", new { guest = 105 }, "0 2 1 1 *");
         // Earlier releases stored the expression as it was typed, and required both fields to match.
-        await rig.RunSqlAsync($"UPDATE schedules SET schedule = '0 2 13 * 5' WHERE id = '{id}'");
+        await rig.GetStore().UpdateAsync(id, stored => stored with { Schedule = "0 2 13 * 5" }, ToolRig.Cancellation);
         await rig.RunAsync("pause_schedule", new { id }, confirmed: true);
 
         var plan = await rig.PlanTextAsync("resume_schedule", new { id });

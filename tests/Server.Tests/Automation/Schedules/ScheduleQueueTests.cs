@@ -196,7 +196,7 @@ public sealed class ScheduleQueueTests
             nightly
         );
 
-        List<ScheduleRunEntity> runs = [];
+        List<ScheduleRunRow> runs = [];
         for (var night = 0; night < nights; night++)
         {
             await rig.JumpToAsync(first.AddDays(night).AddSeconds(-20));

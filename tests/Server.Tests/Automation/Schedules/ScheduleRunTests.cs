@@ -181,7 +181,7 @@ public sealed class ScheduleRunTests
         var id = await CreateAsync(rig, Snapshot, new { guest = 104 }, $"{due:yyyy-MM-ddTHH:mm:ssZ}");
         var store = rig.Cluster.Server.Services.GetRequiredService<ScheduleStore>();
         var schedule = Assert.Single(await store.ListAsync(Cancellation));
-        ScheduleRunEntity[] claimed =
+        ScheduleRunRow[] claimed =
         [
             new()
             {
@@ -339,9 +339,9 @@ public sealed class ScheduleRunTests
         ];
 
     /// <summary>Advances the clock until the runs, oldest first, meet the condition.</summary>
-    private static async Task<List<ScheduleRunEntity>> WaitForRunsAsync(
+    private static async Task<List<ScheduleRunRow>> WaitForRunsAsync(
         ToolRig rig,
-        Func<List<ScheduleRunEntity>, bool> condition
+        Func<List<ScheduleRunRow>, bool> condition
     )
     {
         var store = rig.Cluster.Server.Services.GetRequiredService<ScheduleStore>();

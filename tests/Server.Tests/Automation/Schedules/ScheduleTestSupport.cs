@@ -6,7 +6,6 @@ using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Automation.Schedules;
@@ -54,9 +53,9 @@ internal static class ScheduleTestSupport
     }
 
     /// <summary>Advances the clock until the runs, oldest first, meet the condition.</summary>
-    public static async Task<List<ScheduleRunEntity>> AdvanceUntilAsync(
+    public static async Task<List<ScheduleRunRow>> AdvanceUntilAsync(
         this ToolRig rig,
-        Func<List<ScheduleRunEntity>, bool> condition
+        Func<List<ScheduleRunRow>, bool> condition
     )
     {
         var deadline = rig.GetNow().AddHours(1);
@@ -75,7 +74,7 @@ internal static class ScheduleTestSupport
     }
 
     /// <summary>Copying a disk allows long steps. A plan needs short ones, because it polls and times out after 10 s.</summary>
-    private static TimeSpan GetClockStep(ToolRig rig, List<ScheduleRunEntity> runs)
+    private static TimeSpan GetClockStep(ToolRig rig, List<ScheduleRunRow> runs)
     {
         var tasks = rig.Cluster.Clusters.Only!.Current.View.Tasks;
         if (tasks.Any(task => task is { State: TaskState.Running, Type: "vzdump" or "qmrestore" }))
@@ -94,7 +93,7 @@ internal static class ScheduleTestSupport
         );
     }
 
-    public static Task<List<ScheduleRunEntity>> FinishRunsAsync(this ToolRig rig, int count) =>
+    public static Task<List<ScheduleRunRow>> FinishRunsAsync(this ToolRig rig, int count) =>
         rig.AdvanceUntilAsync(runs => runs.Count(run => run.FinishedAt is not null) >= count);
 
     /// <summary>Skips time in which nothing is due.</summary>
@@ -103,10 +102,10 @@ internal static class ScheduleTestSupport
         await rig.Cluster.Server.Time.StepAsync(at - rig.GetNow());
     }
 
-    public static string Describe(IEnumerable<ScheduleRunEntity> runs) =>
+    public static string Describe(IEnumerable<ScheduleRunRow> runs) =>
         string.Join('\n', runs.Select(r => $"{r.DueAt:u} {r.Tool} {r.Targets}: {r.Status} {r.Message}"));
 
-    public static void AssertSucceeded(List<ScheduleRunEntity> runs) =>
+    public static void AssertSucceeded(List<ScheduleRunRow> runs) =>
         Assert.True(runs.TrueForAll(run => run.Status is ScheduleRunStatus.Succeeded), Describe(runs));
 
     /// <summary>Returns a node's finished tasks of one type, oldest first.</summary>
@@ -145,7 +144,7 @@ internal static class ScheduleTestSupport
     public static Task RunSqlAsync(this ToolRig rig, string sql) =>
         rig
             .Cluster.Server.Services.GetRequiredService<AppDb>()
-            .WriteAsync(context => context.Database.ExecuteSqlRaw(sql), ToolRig.Cancellation);
+            .WriteAsync(connection => connection.Run(sql), ToolRig.Cancellation);
 
     public static async Task<HttpStatusCode> GetStatusAsync(
         this ToolRig rig,

@@ -91,7 +91,7 @@ public sealed class SnapshotLimitTests
 
     private static async Task<ScheduledAction> GetActionAsync(ToolRig rig)
     {
-        var approval = Assert.Single(await rig.GetStore().ListAsync(ToolRig.Cancellation)).GetApproval();
+        var approval = Assert.Single(await rig.GetStore().ListAsync(ToolRig.Cancellation)).Approval;
         return new(approval.Tool, approval.Arguments);
     }
 
@@ -99,11 +99,7 @@ public sealed class SnapshotLimitTests
     private static async Task RemoveArgumentAsync(ToolRig rig, string name)
     {
         var schedule = Assert.Single(await rig.GetStore().ListAsync(ToolRig.Cancellation));
-        schedule.Approval = JsonSerializer.Serialize(
-            Remove(schedule.GetApproval()),
-            ScheduleApprovalJson.Default.ScheduleApproval
-        );
-        await rig.GetStore().SaveNarrowedAsync(schedule, ToolRig.Cancellation);
+        await rig.GetStore().UpdateAsync(schedule.Id, stored => stored with { Approval = Remove(stored.Approval) }, ToolRig.Cancellation);
 
         ScheduleApproval Remove(ScheduleApproval approval) =>
             approval with

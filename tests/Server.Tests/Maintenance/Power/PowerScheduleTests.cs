@@ -40,6 +40,6 @@ public sealed class PowerScheduleTests
         Assert.Equal(ScheduleRunStatus.Succeeded, runs[1].Status);
     }
 
-    private static Task<List<ScheduleRunEntity>> ListRunsAsync(PowerRig rig) =>
+    private static Task<List<ScheduleRunRow>> ListRunsAsync(PowerRig rig) =>
         rig.Tools.GetStore().ListRunsAsync(null, null, 10, ToolRig.Cancellation);
 }

@@ -15,7 +15,6 @@ public sealed class AccessUpgradeTests
     private const string Unknown = """{"enabled":true}""";
     private const string Open = """{"enabled":true,"logsForViewers":true}""";
     private const string Closed = """{"enabled":true,"logsForViewers":false}""";
-    private const string Migrated = """{"enabled":true,"logsForViewers":false,"logsWereOpen":true}""";
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -26,7 +25,8 @@ public sealed class AccessUpgradeTests
     {
         await using var server = await TestServer.StartAsync();
         await server.Time.WaitUntilIdleAsync();
-        await RunSqlAsync(server, "INSERT INTO sign_in_policy (id, require_recent_sign_in) VALUES (1, 0)");
+        var policies = server.Services.GetRequiredService<Documents<StoredSignInPolicy>>();
+        await policies.SaveAsync(new(WasOff: true), Cancellation);
         if (wasChosen)
         {
             await AppendAsync(server, "auth.policy-changed", "{}");
@@ -34,7 +34,7 @@ public sealed class AccessUpgradeTests
 
         await UpgradeAsync(server);
 
-        var policy = await server.Services.GetRequiredService<SignInPolicyStore>().GetAsync(Cancellation);
+        var policy = await policies.GetAsync(Cancellation);
 
         Assert.Equal(!wasChosen, policy.RequireRecentSignIn);
     }
@@ -49,7 +49,8 @@ public sealed class AccessUpgradeTests
     {
         await using var server = await TestServer.StartAsync();
         await server.Time.WaitUntilIdleAsync();
-        await RunSqlAsync(server, $"INSERT INTO app_discovery (cluster, settings) VALUES ('lab', '{Migrated}')");
+        var discovery = server.Services.GetRequiredService<Documents<StoredAppDiscovery>>();
+        await discovery.SaveAsync(new("lab", new(true), LogsWereOpen: true), Cancellation);
         foreach (var save in saves)
         {
             await AppendAsync(server, "app.settings", save);
@@ -57,10 +58,9 @@ public sealed class AccessUpgradeTests
 
         await UpgradeAsync(server);
 
-        var store = ActivatorUtilities.CreateInstance<AppDiscoveryStore>(server.Services);
-        await store.LoadAsync(Cancellation);
+        var stored = await discovery.FindAsync("lab", Cancellation);
 
-        Assert.Equal(isOpen, store.Get("lab").LogsForViewers);
+        Assert.Equal((isOpen, false), (stored!.Settings.LogsForViewers, stored.LogsWereOpen));
     }
 
     [Fact]

@@ -30,8 +30,8 @@ public sealed class DeletedAccountTests
         var request = await RequestStopAsync(rig, first.Access);
         var reminders = server.Services.GetRequiredService<StandingRequestStore>();
         var now = server.Time.GetUtcNow();
-        await reminders.TryAddAsync(
-            StandingRequestEntity.CreateReminder("bob", "Renew the domain", now.AddDays(1), now),
+        await reminders.AddAsync(
+            StandingRequest.CreateReminder("bob", "Renew the domain", now.AddDays(1), now),
             Cancellation
         );
         var deviceCookie = first

@@ -113,11 +113,11 @@ public sealed class RecentSignInTests
         }
 
         await using var server = await TestServer.StartAsync(data: folder.File("data"), password: null);
-        var db = server.Services.GetRequiredService<AppDb>();
+        var accounts = server.Services.GetRequiredService<AccountStore>();
 
-        var policy = await server.Services.GetRequiredService<SignInPolicyStore>().GetAsync(Cancellation);
+        var policy = await server.Services.GetRequiredService<Documents<StoredSignInPolicy>>().GetAsync(Cancellation);
         Assert.True(policy.RequireRecentSignIn);
-        var ids = await db.ReadAsync(context => context.Set<AccountEntity>().Select(e => e.Id).ToList(), Cancellation);
+        var ids = (await accounts.ListAccountsAsync(Cancellation)).Select(account => account.Id).ToList();
         Assert.Equal(isUpgrade, ids.Count > 1);
         Assert.Distinct(ids);
     }

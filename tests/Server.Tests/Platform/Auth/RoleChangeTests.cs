@@ -124,7 +124,7 @@ public sealed class RoleChangeTests
         await ChangeAsync(server, AccountRole.Operator, Lab);
         await ChangeAsync(server, AccountRole.Operator);
 
-        Assert.Equal(Lab, AccessScope.FromJson((await rig.GetStore().FindAsync(id, Cancellation))!.Scope));
+        Assert.Equal(Lab, (await rig.GetStore().FindAsync(id, Cancellation))!.Scope);
     }
 
     [Theory]

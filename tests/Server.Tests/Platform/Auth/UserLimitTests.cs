@@ -42,11 +42,11 @@ public sealed class UserLimitTests
         var reminders = server.Services.GetRequiredService<StandingRequestStore>();
         for (var i = 0; i < StandingRequestStore.MaxRemindersPerUser; i++)
         {
-            Assert.True(await AddReminderAsync("ada"));
+            Assert.NotNull(await AddReminderAsync("ada"));
         }
 
-        Assert.False(await AddReminderAsync("ada"));
-        Assert.True(await AddReminderAsync("bob"));
+        Assert.Null(await AddReminderAsync("ada"));
+        Assert.NotNull(await AddReminderAsync("bob"));
 
         var rules = server.Services.GetRequiredService<RemediationRuleStore>();
         for (var i = 0; i < RemediationRuleStore.MaxWindowsPerUser; i++)
@@ -59,9 +59,9 @@ public sealed class UserLimitTests
         Assert.NotNull(await AddWindowAsync("bob", until: null));
         Assert.Equal(RemediationRuleStore.MaxWindows, (await rules.GetWindowsAsync(Cancellation)).Count);
 
-        Task<bool> AddReminderAsync(string user) =>
-            reminders.TryAddAsync(
-                StandingRequestEntity.CreateReminder(user, "Text", now.AddDays(1), now),
+        Task<StandingRequest?> AddReminderAsync(string user) =>
+            reminders.AddAsync(
+                StandingRequest.CreateReminder(user, "Text", now.AddDays(1), now),
                 Cancellation
             );
 

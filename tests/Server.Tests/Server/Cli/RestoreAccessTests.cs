@@ -1,5 +1,5 @@
 using System.Net;
-using System.Text.Json;
+using Jarvis.Assistant.Chat;
 using Jarvis.Automation.Schedules;
 using Jarvis.Gate.Hosting;
 using Jarvis.Maintenance.Power;
@@ -124,14 +124,52 @@ public sealed class RestoreAccessTests : IDisposable
 
         await RestoreAsync(backup);
 
-        using var database = RawDatabase.OpenReadOnly(Path.Combine(Data, AppDb.Name));
-        var schedule = Assert.Single(database.ReadTable("schedules"));
-        Assert.Equal((wasDemoted, wasDemoted), (schedule.GetNumber("paused") == 1, schedule["next_run_at"] is null));
-        var document = Assert.Single(database.ReadTable("power_settings")).GetText("document");
+        var schedule = Assert.Single(ReadDocuments(StoredSchedule.Kind));
+        Assert.Equal((wasDemoted, wasDemoted), (schedule.Paused, schedule.NextRunAt is null));
         Assert.Equal(
             wasDemoted ? "The role or scope of ada was changed. Set up the power plan again." : null,
-            JsonSerializer.Deserialize(document, PowerSettingsJson.Default.PowerSettings)!.Plan!.DisabledReason
+            Assert.Single(ReadDocuments(PowerSettingsStore.Kind)).Plan!.DisabledReason
         );
+    }
+
+    [Fact]
+    public async Task A_narrowed_schedule_and_a_stricter_two_factor_policy_stay()
+    {
+        await using var server = await StartAsync();
+        await server.AddAccountAsync("ada", AccountRole.Operator, TestServer.Password);
+        await AddAutomationOfAdaAsync(server);
+        var policies = server.Services.GetRequiredService<Documents<SecondFactorPolicy>>();
+        await policies.SaveAsync(new(RequiredForViewers: true, OperatorPasskeyApproval: true), Cancellation);
+        var backup = await BackUpAsync(server);
+        var lab = new AccessScope { Pools = ["lab"] };
+        await server.Services.GetRequiredService<UserService>().SetAccessAsync("ada", AccountRole.Operator, lab, "admin", Cancellation);
+        await policies.SaveAsync(new(RequiredForOperators: true), Cancellation);
+        await server.DisposeAsync();
+
+        await RestoreAsync(backup);
+
+        Assert.Equal(lab, Assert.Single(ReadDocuments(StoredSchedule.Kind)).Scope);
+        Assert.Equal([new(RequiredForViewers: true, RequiredForOperators: true)], ReadDocuments(SecondFactorPolicy.Kind));
+    }
+
+    [Fact]
+    public async Task A_deleted_account_gets_back_neither_its_schedule_nor_its_reminder()
+    {
+        await using var server = await StartAsync();
+        await server.AddAccountAsync("ada", AccountRole.Admin, TestServer.Password);
+        await AddAutomationOfAdaAsync(server);
+        var now = server.Time.GetUtcNow();
+        var reminder = StandingRequest.CreateReminder("ada", "Renew the domain", now.AddDays(1), now);
+        await server.Services.GetRequiredService<StandingRequestStore>().AddAsync(reminder, Cancellation);
+        var backup = await BackUpAsync(server);
+        await server.Services.GetRequiredService<UserService>().RemoveAsync("ada", "admin", takeWallLinks: false, Cancellation);
+        await server.DisposeAsync();
+
+        var run = await RestoreAsync(backup);
+
+        Assert.Contains("Paused the schedules of ada.", run.Output, StringComparison.Ordinal);
+        Assert.Null(Assert.Single(ReadDocuments(StoredSchedule.Kind)).NextRunAt);
+        Assert.Empty(ReadDocuments(StandingRequestStore.Kind));
     }
 
     [Fact]
@@ -169,6 +207,7 @@ public sealed class RestoreAccessTests : IDisposable
         Assert.Equal(["ada", "admin"], ReadColumn("accounts", "name"));
         Assert.Equal(["Kitchen"], ReadColumn("wall_tokens", "name"));
         Assert.Empty(ReadColumn("api_keys", "name"));
+        Assert.All(ReadDocuments(SecondFactorPolicy.Kind), policy => Assert.True(policy.RequiredForViewers));
     }
 
     [Fact]
@@ -239,8 +278,9 @@ public sealed class RestoreAccessTests : IDisposable
             AppDbMigrator.Migrate(connection, AppDbMigrator.Migrations, TimeProvider.System);
             connection.Run(
                 """
-                DELETE FROM api_keys; DELETE FROM passkeys; DELETE FROM oidc_provider; DELETE FROM messenger_links;
+                DELETE FROM api_keys; DELETE FROM passkeys; DELETE FROM documents WHERE kind = 'oidc-provider'; DELETE FROM messenger_links;
                 DELETE FROM accounts WHERE name = 'olga';
+                UPDATE documents SET json = json_set(json, '$.requiredForViewers', json('true')) WHERE kind = 'second-factor-policy';
                 """
             );
         }
@@ -252,6 +292,7 @@ public sealed class RestoreAccessTests : IDisposable
         Assert.Equal(versions, DatabaseInspector.ReadVersions(file));
         Assert.Equal(accounts.Where(name => name != "olga"), ReadColumn("accounts", "name"));
         Assert.Empty(ReadColumn("api_keys", "name"));
+        Assert.All(ReadDocuments(SecondFactorPolicy.Kind), policy => Assert.True(policy.RequiredForViewers));
         Assert.Empty(ReadColumn("passkeys", "name"));
         Assert.DoesNotContain(ReadColumn("messenger_links", "chat_name"), name => name != "");
         Assert.DoesNotContain(ReadColumn("oidc_provider", "settings"), settings =>
@@ -270,20 +311,21 @@ public sealed class RestoreAccessTests : IDisposable
             Guests = [],
             ApprovedBy = "ada",
         };
-        var schedule = new ScheduleEntity
+        var schedule = new StoredSchedule
         {
             Id = "yearly",
             Cluster = "lab",
             Tool = approval.Tool,
             Targets = "db (102)",
-            Approval = JsonSerializer.Serialize(approval, ScheduleApprovalJson.Default.ScheduleApproval),
+            Approval = approval,
+            Selection = new Dictionary<int, string>(),
             Schedule = "0 2 1 1 *",
             TimeZone = "UTC",
             Owner = "ada",
             CreatedAt = now,
             NextRunAt = now.AddDays(30),
         };
-        await server.Services.GetRequiredService<AppDb>().WriteAsync(context => context.Upsert(schedule), Cancellation);
+        await server.Services.GetRequiredService<Documents<StoredSchedule>>().SaveAsync(schedule, Cancellation);
         var plan = new StoredPowerPlan(approval, "ada", null, now, PowerPlanMode.ReportOnly);
         await server
             .Services.GetRequiredService<PowerSettingsStore>()
@@ -311,6 +353,9 @@ public sealed class RestoreAccessTests : IDisposable
         Assert.True(run.Code == 0, run.Error);
         return run;
     }
+
+    private List<T> ReadDocuments<T>(DocumentKind<T> kind)
+        where T : class => OfflineAppDb.Read(new(Data), connection => new DocumentTable<T>(kind).List(connection));
 
     private List<string> ReadColumn(string table, string column)
     {

@@ -17,7 +17,7 @@ internal sealed record ConditionResult(bool HasData, string? Report)
 /// <param name="clusters">The visible clusters that the request is about.</param>
 /// <param name="now">The time of the check.</param>
 internal abstract class ConditionCheck(
-    StandingRequestEntity request,
+    StandingRequest request,
     IReadOnlyList<LiveCluster> clusters,
     DateTimeOffset now
 )
@@ -27,11 +27,13 @@ internal abstract class ConditionCheck(
     /// <summary>Updated by <see cref="Run"/>.</summary>
     public Observations Seen { get; } = Observations.FromJson(request.ObservationsJson);
 
+    /// <summary>The request, with the defaults that <see cref="Prepare"/> has chosen.</summary>
+    public StandingRequest Request { get; protected set; } = request;
+
     /// <summary>Whether the target has left a cluster that is reachable, or the current scope.</summary>
     public bool IsTargetGone =>
         Request.Target is not null && Snapshot is not null && Guest is null && Node is null && Storage is null;
 
-    protected StandingRequestEntity Request { get; } = request;
     protected IReadOnlyList<LiveCluster> Clusters { get; } = clusters;
     protected DateTimeOffset Now { get; } = now;
     protected ResourceRef Target { get; } = ResourceRef.Parse(request.Target);
@@ -63,7 +65,7 @@ internal abstract class ConditionCheck(
     /// <summary>The state of the request's one cluster, or null if it is not current.</summary>
     private ClusterSnapshot? Snapshot { get; } = clusters is [var only] && IsCurrent(only, now) ? only.Current : null;
 
-    public static ConditionCheck Create(StandingRequestEntity request, LiveClusters live, DateTimeOffset now)
+    public static ConditionCheck Create(StandingRequest request, LiveClusters live, DateTimeOffset now)
     {
         List<LiveCluster> clusters = [.. live.All.Where(c => request.Cluster.Length == 0 || c.Key == request.Cluster)];
         return request.Condition switch

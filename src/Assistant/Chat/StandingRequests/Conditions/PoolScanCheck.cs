@@ -6,7 +6,7 @@ namespace Jarvis.Assistant.Chat;
 
 /// <summary>Waits until the resilvers or scrubs of ZFS pools have ended: those that are running, or else the next ones.</summary>
 internal sealed class PoolScanCheck(
-    StandingRequestEntity request,
+    StandingRequest request,
     IReadOnlyList<LiveCluster> clusters,
     DateTimeOffset now
 ) : ConditionCheck(request, clusters, now)

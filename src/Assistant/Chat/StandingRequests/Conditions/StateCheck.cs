@@ -4,7 +4,7 @@ using Jarvis.Platform.Core;
 namespace Jarvis.Assistant.Chat;
 
 /// <summary>Waits until a guest, node or storage is up, or down.</summary>
-internal sealed class StateCheck(StandingRequestEntity request, IReadOnlyList<LiveCluster> clusters, DateTimeOffset now)
+internal sealed class StateCheck(StandingRequest request, IReadOnlyList<LiveCluster> clusters, DateTimeOffset now)
     : ConditionCheck(request, clusters, now)
 {
     /// <summary>A start time is derived from the uptime, so it varies by some seconds.</summary>

@@ -5,7 +5,7 @@ using Jarvis.Safety;
 namespace Jarvis.Assistant.Chat;
 
 /// <summary>Waits until the matching Proxmox tasks have ended: those that are running, or else the next ones.</summary>
-internal sealed class TaskCheck(StandingRequestEntity request, IReadOnlyList<LiveCluster> clusters, DateTimeOffset now)
+internal sealed class TaskCheck(StandingRequest request, IReadOnlyList<LiveCluster> clusters, DateTimeOffset now)
     : ConditionCheck(request, clusters, now)
 {
     private const string BackupType = "vzdump";

@@ -6,7 +6,7 @@ using Jarvis.Safety;
 namespace Jarvis.Assistant.Chat;
 
 /// <summary>Waits until memory, CPU or disk usage is above a threshold, and records the peaks.</summary>
-internal sealed class UsageCheck(StandingRequestEntity request, IReadOnlyList<LiveCluster> clusters, DateTimeOffset now)
+internal sealed class UsageCheck(StandingRequest request, IReadOnlyList<LiveCluster> clusters, DateTimeOffset now)
     : ConditionCheck(request, clusters, now)
 {
     [Limit("Default usage threshold of a standing request")]
@@ -54,7 +54,7 @@ internal sealed class UsageCheck(StandingRequestEntity request, IReadOnlyList<Li
         // A target that is already above the default would end the request at once.
         if (Request.Percent is null && !Metrics.Any(metric => Read(metric) > DefaultPercent))
         {
-            Request.Percent = DefaultPercent;
+            Request = Request with { Percent = DefaultPercent };
         }
     }
 

@@ -161,7 +161,7 @@ public sealed class StandingQuestionTests
         var request = Assert.Single(await rig.ListAsync());
         var release = new TaskCompletionSource();
         rig.Get<ChatRunRegistry>().Start(request.ConversationId!, "admin", _ => AnswerAsync());
-        request.PendingReport = "Scheduled report.";
+        request = request with { PendingReport = "Scheduled report." };
         await rig.Get<StandingRequestStore>().SaveChecksAsync([request], StandingRig.Cancellation);
         var at = $"{rig.Time.GetUtcNow().AddMinutes(3):yyyy-MM-ddTHH:mm:ssZ}";
         await rig.Tools.ReadAsync("set_reminder", new { text = "Change the tape", at });

@@ -71,7 +71,7 @@ internal sealed class StandingRig(LlmRig chat, FakeWebhookServer phone) : IAsync
 
     public Task RunForAsync(int minutes) => Time.RunForAsync(TimeSpan.FromMinutes(minutes), Step);
 
-    public Task<List<StandingRequestEntity>> ListAsync() => Get<StandingRequestStore>().ListAsync(Cancellation);
+    public Task<List<StandingRequest>> ListAsync() => Get<StandingRequestStore>().ListAsync(Cancellation);
 
     /// <summary>Advances the clock until every request has ended, and returns the last line of the user's conversation.</summary>
     public async Task<ChatLine> WaitForEndAsync(string user = "admin")

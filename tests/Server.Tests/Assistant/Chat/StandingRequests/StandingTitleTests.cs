@@ -10,7 +10,7 @@ public sealed class StandingTitleTests
     public void A_period_in_the_question_does_not_end_the_title(string ending)
     {
         const string title = "Scheduled report: Is St. Louis up.";
-        var request = new StandingRequestEntity
+        var request = new StandingRequest
         {
             Question = "is St. Louis up?",
             TimeZone = "UTC",

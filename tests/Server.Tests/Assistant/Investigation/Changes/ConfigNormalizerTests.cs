@@ -100,7 +100,7 @@ public sealed class ConfigNormalizerTests
     {
         var before = """[{"storage":"nfs","server":"10.0.0.5"},{"storage":"old","type":"dir"}]""";
         var after = """[{"storage":"nfs","server":"10.0.0.6"},{"storage":"new","type":"dir"}]""";
-        var version = new ConfigVersionEntity
+        var version = new ConfigVersionRow
         {
             Cluster = "lab",
             Kind = ConfigKind.Storage,

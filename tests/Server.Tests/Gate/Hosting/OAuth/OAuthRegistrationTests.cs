@@ -51,7 +51,7 @@ public sealed class OAuthRegistrationTests
         var store = server.Services.GetRequiredService<OAuthClientStore>();
         for (var i = 0; i < OAuthClientStore.MaxUnusedClients; i++)
         {
-            var unused = new OAuthClientEntity
+            var unused = new OAuthClientRow
             {
                 Id = Guid.NewGuid(),
                 Name = "Unused",

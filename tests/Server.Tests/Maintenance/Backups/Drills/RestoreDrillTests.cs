@@ -297,7 +297,7 @@ public sealed class RestoreDrillTests
         Assert.True(drill.GetProperty("backupAt").GetDateTimeOffset() >= approvedAt.AddSeconds(-1), $"{drill}");
         Assert.Equal(before, await rig.GetGuestStatesAsync());
         var store = rig.Cluster.Server.Services.GetRequiredService<ScheduleStore>();
-        ScheduleRunEntity run;
+        ScheduleRunRow run;
         do
         {
             await rig.TickAsync();

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Jarvis.Automation.Schedules;
 using Jarvis.Maintenance.Updates;
 using Jarvis.Server.Tests.Automation.Schedules;
@@ -161,10 +160,9 @@ public sealed class VerifiedUpdateTests
         await ScheduleAsync(rig, new { guest = 104, check_timeout_s = 30 });
         var store = rig.Cluster.Server.Services.GetRequiredService<ScheduleStore>();
         var schedule = Assert.Single(await store.ListAsync(ToolRig.Cancellation));
-        var approval = JsonNode.Parse(schedule.Approval)!.AsObject();
-        approval.Remove(approval.Single(p => p.Key.Equals("binds", StringComparison.OrdinalIgnoreCase)).Key);
-        schedule.Approval = approval.ToJsonString();
-        await store.SaveNarrowedAsync(schedule, ToolRig.Cancellation);
+        Assert.NotNull(schedule.Approval.Binds);
+        var approval = schedule.Approval with { Binds = null };
+        await store.UpdateAsync(schedule.Id, stored => stored with { Approval = approval }, ToolRig.Cancellation);
 
         AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.Failed, "had no automatic rollback");
     }

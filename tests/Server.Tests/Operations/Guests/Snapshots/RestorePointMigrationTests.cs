@@ -102,7 +102,7 @@ public sealed class RestorePointMigrationTests : IDisposable
         AddSchedule("cleanup", Approve("expire_safety_snapshots", "{}"));
         AddSchedule("cleanup job", ApproveJob(("expire_safety_snapshots", "{}")));
 
-        var stored = Migrate("SELECT json_group_array(json_array(tool, json(approval)) ORDER BY id) FROM schedules");
+        var stored = Migrate("SELECT json_group_array(json_array(json ->> 'tool', json -> 'approval') ORDER BY id) FROM documents WHERE kind = 'schedule'");
 
         var expected = new JsonArray(
             new JsonArray(newTool, Approve(newTool, newArgs)),
@@ -121,7 +121,7 @@ public sealed class RestorePointMigrationTests : IDisposable
         approval["binds"] = binds is null ? null : JsonNode.Parse(binds);
         AddSchedule("call", approval);
 
-        Assert.Equal(expected, Migrate("SELECT approval -> '$.binds' FROM schedules"));
+        Assert.Equal(expected, Migrate("SELECT json -> '$.approval.binds' FROM documents WHERE kind = 'schedule'"));
     }
 
     [Theory]
@@ -138,7 +138,7 @@ public sealed class RestorePointMigrationTests : IDisposable
             yaml
         );
 
-        Assert.Equal(expected, Migrate("SELECT yaml FROM custom_runbooks"));
+        Assert.Equal(expected, Migrate("SELECT json ->> 'yaml' FROM documents WHERE kind = 'custom-runbook'"));
     }
 
     private static JsonObject Approve(string tool, string arguments) =>

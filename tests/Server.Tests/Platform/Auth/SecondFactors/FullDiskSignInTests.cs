@@ -5,7 +5,6 @@ using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;
 using Jarvis.Server.Tests.Platform.Events;
 using Microsoft.Data.Sqlite;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -90,8 +89,8 @@ public sealed class FullDiskSignInTests : IDisposable
             await server
                 .Services.GetRequiredService<AppDb>()
                 .WriteAsync(
-                    context =>
-                        context.Database.ExecuteSqlRaw(
+                    connection =>
+                        connection.Run(
                             """
                             CREATE TEMP TABLE expired AS SELECT * FROM sessions;
                             UPDATE expired SET id = randomblob(16), expires_at = 0;
@@ -136,7 +135,7 @@ public sealed class FullDiskSignInTests : IDisposable
         Assert.IsType<SecondFactorResult.Refused>(UseCurrentCode());
 
         // The handle makes the file name too long to create.
-        SecondFactorEntity ReadRow() =>
+        SecondFactorRow ReadRow() =>
             new()
             {
                 UserName = "ada",
@@ -163,12 +162,12 @@ public sealed class FullDiskSignInTests : IDisposable
         });
 
     /// <summary>Makes SQLite report a full disk for every change to a second factor and for every new session.</summary>
-    private static Task<int> FillDiskAsync(TestServer server) =>
+    private static Task FillDiskAsync(TestServer server) =>
         server
             .Services.GetRequiredService<AppDb>()
             .WriteAsync(
-                context =>
-                    context.Database.ExecuteSqlRaw(
+                connection =>
+                    connection.Run(
                         """
                         CREATE TABLE filler (data BLOB);
                         CREATE TRIGGER fill_factors BEFORE UPDATE ON second_factors BEGIN INSERT INTO filler VALUES (zeroblob(500000)); END;

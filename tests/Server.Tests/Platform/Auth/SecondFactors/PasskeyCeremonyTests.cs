@@ -6,7 +6,7 @@ namespace Jarvis.Server.Tests.Platform.Auth;
 public sealed class PasskeyCeremonyTests : IDisposable
 {
     private static readonly RelyingParty Party = new("jarvis.example", "https://jarvis.example");
-    private static readonly SecondFactorEntity Row = new() { UserName = "ada", UserHandle = "handle" };
+    private static readonly SecondFactorRow Row = new() { UserName = "ada", UserHandle = "handle" };
     private readonly SoftwareAuthenticator _authenticator = new(Party.Origin);
 
     public void Dispose() => _authenticator.Dispose();

@@ -11,7 +11,7 @@ public sealed class TotpCodesTests
     private const string PreviousCode = "081804";
     private const string CurrentCode = "050471";
     private static readonly DateTimeOffset Now = DateTimeOffset.FromUnixTimeSeconds(1111111111);
-    private readonly SecondFactorEntity _row = new() { UserName = "ada", UserHandle = "handle" };
+    private readonly SecondFactorRow _row = new() { UserName = "ada", UserHandle = "handle" };
 
     [Theory]
     [InlineData(59L, 0x1L, "94287082")]
@@ -109,7 +109,7 @@ public sealed class TotpCodesTests
         var (codes, hashes) = RecoveryCodes.Create("ada");
         _row.RecoveryCodeHashes = hashes;
         _row.TotpBlockedUntil = Now.AddHours(1);
-        var otherAccount = new SecondFactorEntity
+        var otherAccount = new SecondFactorRow
         {
             UserName = "bob",
             UserHandle = "other",

@@ -1,10 +1,7 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Metadata.Builders;
-
 namespace Jarvis.Gate.Hosting;
 
 /// <summary>A registered OAuth client. It has no access until a user consents.</summary>
-internal sealed class OAuthClientEntity
+internal sealed class OAuthClientRow
 {
     public required Guid Id { get; set; }
 
@@ -29,13 +26,4 @@ internal sealed class OAuthClientEntity
     public bool WasAuthorized { get; set; }
 
     public string[] GetRedirectUris() => RedirectUris.Split(' ');
-
-    internal sealed class Configuration : IEntityTypeConfiguration<OAuthClientEntity>
-    {
-        public void Configure(EntityTypeBuilder<OAuthClientEntity> builder)
-        {
-            builder.ToTable("oauth_clients");
-            builder.Property(e => e.Id).ValueGeneratedNever();
-        }
-    }
 }

@@ -1,11 +1,7 @@
-using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Metadata.Builders;
-
 namespace Jarvis.Server.Messaging;
 
 /// <summary>Links an account to a private chat with the bot, and that chat to its current conversation.</summary>
-internal sealed class MessengerLinkEntity : IUserOwned
+internal sealed class MessengerLinkRow
 {
     public required string UserName { get; set; }
     public required string ChatId { get; set; }
@@ -20,14 +16,4 @@ internal sealed class MessengerLinkEntity : IUserOwned
 
     /// <summary>The number of messages from the chat service that are in the conversation after that line.</summary>
     public int PendingQuestions { get; set; }
-
-    internal sealed class Configuration : IEntityTypeConfiguration<MessengerLinkEntity>
-    {
-        public void Configure(EntityTypeBuilder<MessengerLinkEntity> builder)
-        {
-            builder.ToTable("messenger_links");
-            builder.HasKey(e => e.UserName);
-            builder.HasIndex(e => e.ChatId, "messenger_links_by_chat").IsUnique();
-        }
-    }
 }

@@ -1,7 +1,3 @@
-using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Metadata.Builders;
-
 namespace Jarvis.Server.Messaging;
 
 internal enum PromptKind
@@ -17,7 +13,7 @@ internal enum PromptKind
 }
 
 /// <summary>A message with buttons. A button carries only the prompt's random ID and an action.</summary>
-internal sealed class PromptEntity : IUserOwned
+internal sealed class PromptRow
 {
     public required string Id { get; set; }
     public required string UserName { get; set; }
@@ -36,13 +32,4 @@ internal sealed class PromptEntity : IUserOwned
     /// <summary>The labels of the buttons that the message has now, one per line.</summary>
     public string Labels { get; set; } = "";
     public required DateTimeOffset CreatedAt { get; set; }
-
-    internal sealed class Configuration : IEntityTypeConfiguration<PromptEntity>
-    {
-        public void Configure(EntityTypeBuilder<PromptEntity> builder)
-        {
-            builder.ToTable("messenger_prompts");
-            builder.Property(e => e.Kind).HasConversion<string>();
-        }
-    }
 }

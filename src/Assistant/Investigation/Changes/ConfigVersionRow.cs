@@ -1,11 +1,7 @@
-using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Metadata.Builders;
-
 namespace Jarvis.Assistant.Investigation;
 
 /// <summary>A version of a configuration. It includes its predecessor, so its diff outlives the older row.</summary>
-internal sealed class ConfigVersionEntity : IClusterOwned
+internal sealed class ConfigVersionRow
 {
     public long Id { get; set; }
 
@@ -32,20 +28,4 @@ internal sealed class ConfigVersionEntity : IClusterOwned
 
     /// <summary>When Proxmox last returned this version. Saved hourly, to limit disk writes.</summary>
     public required DateTimeOffset SeenAt { get; set; }
-
-    internal sealed class Configuration : IEntityTypeConfiguration<ConfigVersionEntity>
-    {
-        public void Configure(EntityTypeBuilder<ConfigVersionEntity> builder)
-        {
-            builder.ToTable("config_versions");
-            builder.HasKey(e => e.Id);
-            builder.HasIndex(e => new
-            {
-                e.Cluster,
-                e.Kind,
-                e.Name,
-            });
-            builder.HasIndex(e => new { e.Cluster, e.At });
-        }
-    }
 }

@@ -1,6 +1,4 @@
 using Jarvis.Platform.Auth;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Jarvis.Gate.Hosting;
 
@@ -8,7 +6,7 @@ namespace Jarvis.Gate.Hosting;
 /// A user's consent to a client, with the hashes of its authorization code and current tokens. A grant is pending
 /// until its code is redeemed.
 /// </summary>
-internal sealed class OAuthGrantEntity
+internal sealed class OAuthGrantRow
 {
     public required Guid Id { get; set; }
     public required Guid ClientId { get; set; }
@@ -42,18 +40,4 @@ internal sealed class OAuthGrantEntity
     public DateTimeOffset? AccessTokenExpiresAt { get; set; }
 
     public ApiKey ToApiKey() => new(Id, Name, Owner, Rights, CreatedAt, LastUsedAt, ExpiresAt);
-
-    internal sealed class Configuration : IEntityTypeConfiguration<OAuthGrantEntity>
-    {
-        public void Configure(EntityTypeBuilder<OAuthGrantEntity> builder)
-        {
-            builder.ToTable("oauth_grants");
-            builder.Property(e => e.Id).ValueGeneratedNever();
-            builder.HasOne<AccountEntity>().WithMany().HasForeignKey(e => e.Owner);
-            builder.HasOne<OAuthClientEntity>().WithMany().HasForeignKey(e => e.ClientId);
-            builder.HasIndex(e => e.Owner, "oauth_grants_by_owner");
-            builder.HasIndex(e => e.ClientId, "oauth_grants_by_client");
-            builder.HasIndex(e => e.AccessTokenHash, "oauth_grants_by_access_token").IsUnique();
-        }
-    }
 }

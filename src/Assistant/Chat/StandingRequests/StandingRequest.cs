@@ -1,8 +1,7 @@
+using System.Text.Json.Serialization;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Jarvis.Assistant.Chat;
 
@@ -10,49 +9,50 @@ namespace Jarvis.Assistant.Chat;
 /// A user's request for a report. It has a <see cref="Condition"/> or a <see cref="Schedule"/>, or is a reminder, which has
 /// only a time.
 /// </summary>
-internal sealed class StandingRequestEntity : IUserOwned, IClusterOwned
+internal sealed record StandingRequest
 {
-    public long Id { get; set; }
-    public string UserName { get; set; } = "";
-    public Guid? AccountId { get; set; }
+    public long Id { get; init; }
+    public string UserName { get; init; } = "";
+    public Guid? AccountId { get; init; }
 
     /// <summary>Null until the first report, if the request was not made in a conversation.</summary>
-    public string? ConversationId { get; set; }
+    public string? ConversationId { get; init; }
 
     /// <summary>The request in words, such as "Report when db (102) is running", or a reminder's text.</summary>
-    public string Description { get; set; } = "";
+    public string Description { get; init; } = "";
 
     /// <summary>Empty if the request is not about one cluster.</summary>
-    public string Cluster { get; set; } = "";
+    public string Cluster { get; init; } = "";
 
     /// <summary>A guest, node or storage, as in <c>guest/100</c>.</summary>
-    public string? Target { get; set; }
-    public StandingCondition? Condition { get; set; }
+    public string? Target { get; init; }
+    public StandingCondition? Condition { get; init; }
 
     /// <summary>The threshold of a usage condition. Without one, the request only reports the peak.</summary>
-    public int? Percent { get; set; }
+    public int? Percent { get; init; }
 
     /// <summary>A <see cref="ScheduleTiming.Text"/>.</summary>
-    public string? Schedule { get; set; }
+    public string? Schedule { get; init; }
 
     /// <summary>What the assistant answers at the scheduled time, or when the condition is met.</summary>
-    public string? Question { get; set; }
+    public string? Question { get; init; }
 
     /// <summary>Whether the question may come from untrusted text.</summary>
-    public bool Tainted { get; set; }
-    public required string TimeZone { get; set; }
-    public required DateTimeOffset CreatedAt { get; set; }
-    public required DateTimeOffset ExpiresAt { get; set; }
+    public bool Tainted { get; init; }
+    public required string TimeZone { get; init; }
+    public required DateTimeOffset CreatedAt { get; init; }
+    public required DateTimeOffset ExpiresAt { get; init; }
 
     /// <summary>Null for a condition, and after the last run.</summary>
-    public DateTimeOffset? NextRunAt { get; set; }
+    public DateTimeOffset? NextRunAt { get; init; }
 
     /// <summary>The <see cref="Observations"/> as JSON.</summary>
-    public string? ObservationsJson { get; set; }
+    public string? ObservationsJson { get; init; }
 
     /// <summary>The report that is due and has not been delivered.</summary>
-    public string? PendingReport { get; set; }
+    public string? PendingReport { get; init; }
 
+    [JsonIgnore]
     public StandingRequestKind Kind =>
         (Condition, Schedule) switch
         {
@@ -61,7 +61,7 @@ internal sealed class StandingRequestEntity : IUserOwned, IClusterOwned
             _ => StandingRequestKind.Reminder,
         };
 
-    public static StandingRequestEntity CreateReminder(
+    public static StandingRequest CreateReminder(
         string owner,
         string text,
         DateTimeOffset at,
@@ -85,13 +85,4 @@ internal sealed class StandingRequestEntity : IUserOwned, IClusterOwned
 
     /// <summary>Falls back to UTC, because an update of the system can remove a time zone.</summary>
     public TimeZoneInfo GetZone() => TimeZones.Find(TimeZone) ?? TimeZoneInfo.Utc;
-
-    internal sealed class Configuration : IEntityTypeConfiguration<StandingRequestEntity>
-    {
-        public void Configure(EntityTypeBuilder<StandingRequestEntity> builder)
-        {
-            builder.ToTable("standing_requests");
-            builder.Property(e => e.Condition).HasConversion<string>();
-        }
-    }
 }

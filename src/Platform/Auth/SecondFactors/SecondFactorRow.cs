@@ -1,10 +1,7 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Metadata.Builders;
-
 namespace Jarvis.Platform.Auth;
 
 /// <summary>The authenticator app, recovery codes and WebAuthn user handle of an account.</summary>
-internal sealed class SecondFactorEntity
+internal sealed class SecondFactorRow
 {
     public required string UserName { get; set; }
 
@@ -23,19 +20,4 @@ internal sealed class SecondFactorEntity
 
     /// <summary>The hashes of the unused recovery codes, separated by spaces.</summary>
     public string RecoveryCodeHashes { get; set; } = "";
-
-    internal sealed class Configuration : IEntityTypeConfiguration<SecondFactorEntity>
-    {
-        public void Configure(EntityTypeBuilder<SecondFactorEntity> builder)
-        {
-            builder.ToTable("second_factors");
-            builder.HasKey(e => e.UserName);
-            builder
-                .HasOne<AccountEntity>()
-                .WithOne()
-                .HasForeignKey<SecondFactorEntity>(e => e.UserName)
-                .OnDelete(DeleteBehavior.Cascade);
-            builder.Property(e => e.UserName).HasColumnName("user");
-        }
-    }
 }

@@ -1,10 +1,7 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Metadata.Builders;
-
 namespace Jarvis.Platform.Auth;
 
 /// <summary>The public half of a WebAuthn credential.</summary>
-internal sealed class PasskeyEntity
+internal sealed class PasskeyRow
 {
     public required Guid Id { get; set; }
     public required string UserName { get; set; }
@@ -21,21 +18,4 @@ internal sealed class PasskeyEntity
     public required bool IsBackupEligible { get; set; }
     public required DateTimeOffset CreatedAt { get; set; }
     public DateTimeOffset? LastUsedAt { get; set; }
-
-    internal sealed class Configuration : IEntityTypeConfiguration<PasskeyEntity>
-    {
-        public void Configure(EntityTypeBuilder<PasskeyEntity> builder)
-        {
-            builder.ToTable("passkeys");
-            builder
-                .HasOne<SecondFactorEntity>()
-                .WithMany()
-                .HasForeignKey(e => e.UserName)
-                .OnDelete(DeleteBehavior.Cascade);
-            builder.HasIndex(e => e.UserName, "passkeys_by_user");
-            builder.HasIndex(e => e.CredentialId, "passkeys_by_credential").IsUnique();
-            builder.Property(e => e.Id).ValueGeneratedNever();
-            builder.Property(e => e.UserName).HasColumnName("user");
-        }
-    }
 }

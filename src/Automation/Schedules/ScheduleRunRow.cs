@@ -1,11 +1,7 @@
-using Jarvis.Platform.Core;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Metadata.Builders;
-
 namespace Jarvis.Automation.Schedules;
 
 /// <summary>A run of a schedule. It outlives the schedule.</summary>
-internal sealed class ScheduleRunEntity : IClusterOwned
+internal sealed class ScheduleRunRow
 {
     public long Id { get; set; }
     public required string ScheduleId { get; set; }
@@ -25,14 +21,4 @@ internal sealed class ScheduleRunEntity : IClusterOwned
 
     /// <summary>Names the guests or updates that the run left out.</summary>
     public string? Warning { get; set; }
-
-    internal sealed class Configuration : IEntityTypeConfiguration<ScheduleRunEntity>
-    {
-        public void Configure(EntityTypeBuilder<ScheduleRunEntity> builder)
-        {
-            builder.ToTable("schedule_runs");
-            builder.Property(e => e.Status).HasConversion<string>();
-            builder.HasIndex(e => e.ScheduleId);
-        }
-    }
 }
