@@ -16,7 +16,7 @@ namespace Jarvis.Integrations.Cameras;
 internal sealed partial class CameraMonitor(
     NvrConnectionProvider connections,
     DemoSimulator demo,
-    CameraSettingsStore store,
+    Documents<CameraRules> cameraRules,
     VisitorAlertDebouncer debouncer,
     EventLog events,
     OutboundTransport transport,
@@ -240,7 +240,7 @@ internal sealed partial class CameraMonitor(
         {
             try
             {
-                var pause = TimeSpan.FromMinutes((await store.GetRulesAsync(cancellationToken)).PauseMinutes);
+                var pause = TimeSpan.FromMinutes((await cameraRules.GetAsync(cancellationToken)).PauseMinutes);
                 var page = await events.ReadAsync(
                     new()
                     {
@@ -333,7 +333,7 @@ internal sealed partial class CameraMonitor(
             var detections = await connection.Client.GetDetectionsAsync(RecentPeopleQuery, cancellationToken);
             if (!_hasBaseline)
             {
-                debouncer.SetBaseline(detections, _since, await store.GetRulesAsync(cancellationToken));
+                debouncer.SetBaseline(detections, _since, await cameraRules.GetAsync(cancellationToken));
             }
 
             _hasBaseline = true;
@@ -447,7 +447,7 @@ internal sealed partial class CameraMonitor(
                 && JsonFields.GetNumber(payload, "score") >= _faceThreshold
             )
             {
-                var rules = await store.GetRulesAsync(cancellationToken);
+                var rules = await cameraRules.GetAsync(cancellationToken);
                 await PublishAsync(debouncer.OnFaceRecognized(id, name, rules));
             }
         }
@@ -462,7 +462,7 @@ internal sealed partial class CameraMonitor(
     }
 
     private async Task HandleDetectionAsync(FrigateDetection detection, CancellationToken cancellationToken) =>
-        await PublishAsync(debouncer.OnDetection(detection, await store.GetRulesAsync(cancellationToken)));
+        await PublishAsync(debouncer.OnDetection(detection, await cameraRules.GetAsync(cancellationToken)));
 
     /// <summary>Reports visitors whose faces were not recognized in time.</summary>
     private async Task FaceTimeoutLoopAsync(NvrConnection connection, CancellationToken cancellationToken)
@@ -485,7 +485,7 @@ internal sealed partial class CameraMonitor(
                 await PollDetectionsAsync(connection, cancellationToken);
             }
 
-            foreach (var visitor in debouncer.TakeDue(await store.GetRulesAsync(cancellationToken), checkedAt))
+            foreach (var visitor in debouncer.TakeDue(await cameraRules.GetAsync(cancellationToken), checkedAt))
             {
                 await PublishAsync((visitor, null));
             }

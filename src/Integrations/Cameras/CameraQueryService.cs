@@ -7,7 +7,7 @@ namespace Jarvis.Integrations.Cameras;
 internal sealed class CameraQueryService(
     NvrConnectionProvider connections,
     CameraMonitor monitor,
-    CameraSettingsStore store
+    Documents<CameraRules> cameraRules
 )
 {
     private const int MaxLabels = 100;
@@ -64,7 +64,7 @@ internal sealed class CameraQueryService(
         CancellationToken cancellationToken
     )
     {
-        var includeNames = (await store.GetRulesAsync(cancellationToken)).Faces;
+        var includeNames = (await cameraRules.GetAsync(cancellationToken)).Faces;
         var detections = await (await connections.GetAsync(cancellationToken)).Client.GetDetectionsAsync(
             includeNames ? query : query with { Names = null },
             cancellationToken
@@ -77,7 +77,7 @@ internal sealed class CameraQueryService(
         CancellationToken cancellationToken
     )
     {
-        if (!(await store.GetRulesAsync(cancellationToken)).Faces)
+        if (!(await cameraRules.GetAsync(cancellationToken)).Faces)
         {
             return [];
         }
@@ -130,7 +130,7 @@ internal sealed class CameraQueryService(
         CancellationToken cancellationToken
     )
     {
-        var rules = await store.GetRulesAsync(cancellationToken);
+        var rules = await cameraRules.GetAsync(cancellationToken);
         var known = await GetKnownFacesAsync(cancellationToken);
         var people = await GetDetectionsAsync(new() { Label = "person", Limit = MaxLabels }, cancellationToken);
         return new(

@@ -12,7 +12,7 @@ internal sealed class CameraTools(
     CameraQueryService queryService,
     CameraMediaEndpoints media,
     CameraImageStore images,
-    CameraSettingsStore store,
+    Documents<CameraRules> cameraRules,
     TimeProvider clock
 )
 {
@@ -141,7 +141,7 @@ internal sealed class CameraTools(
         CancellationToken cancellationToken = default
     )
     {
-        var rules = await store.GetRulesAsync(cancellationToken);
+        var rules = await cameraRules.GetAsync(cancellationToken);
         var people = await GetDetectionsAsync(
             new()
             {
@@ -241,7 +241,7 @@ internal sealed class CameraTools(
     /// <summary>Without face recognition, every resident would be reported as unknown.</summary>
     private async Task RequireFaceRecognitionAsync(CancellationToken cancellationToken)
     {
-        if (!(await store.GetRulesAsync(cancellationToken)).Faces)
+        if (!(await cameraRules.GetAsync(cancellationToken)).Faces)
         {
             throw new ReadFailedException(
                 "Cannot tell known from unknown people: face recognition is turned off under Settings → "

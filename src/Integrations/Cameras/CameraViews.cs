@@ -84,8 +84,15 @@ public sealed record FaceView(string Name, int? ImageCount, DetectionView? Last)
 /// <param name="Unknown">The latest detections of unrecognized people.</param>
 public sealed record FacesView(bool Kept, IReadOnlyList<FaceView> Known, IReadOnlyList<DetectionView> Unknown);
 
-/// <summary>The Frigate connection settings. Passwords are never returned.</summary>
-public sealed record NvrView(string Address, string? User, bool HasPassword, string? Fingerprint, BrokerView? Broker);
+/// <summary>The Frigate connection settings. Passwords are never returned. <c>Version</c> is for <c>If-Match</c>.</summary>
+public sealed record NvrView(
+    string Address,
+    string? User,
+    bool HasPassword,
+    string? Fingerprint,
+    BrokerView? Broker,
+    long Version
+);
 
 public sealed record BrokerView(string Address, string? User, bool HasPassword, string? Fingerprint, string Topic);
 

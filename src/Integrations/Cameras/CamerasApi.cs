@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Net;
 using System.Security.Claims;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -37,8 +38,8 @@ internal static class CamerasApi
             .ProducesProblem(422)
             .WithSummary("Tests and saves the Frigate connection.");
         settings
-            .MapPost("/nvr/test", async (CameraSettingsService service, CancellationToken cancellationToken) =>
-                (await service.TestAsync(cancellationToken)).ToHttpResult()
+            .MapPost("/nvr/test", async (FrigateEditor editor, CancellationToken cancellationToken) =>
+                (await editor.TestCurrentAsync(cancellationToken)).ToHttpResult()
             )
             .ProducesProblem(409)
             .ProducesProblem(422)
@@ -63,7 +64,7 @@ internal static class CamerasApi
 
     private static async Task<Results<Ok<CamerasView>, ProblemHttpResult>> GetCamerasAsync(
         CameraQueryService queryService,
-        CameraSettingsStore store,
+        Documents<CameraRules> cameraRules,
         CameraViewerAccess viewers,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
@@ -77,7 +78,7 @@ internal static class CamerasApi
                 status.Version,
                 status.Error,
                 status.IsMqttActive,
-                ToViews(status, await store.GetRulesAsync(cancellationToken), user, viewers)
+                ToViews(status, await cameraRules.GetAsync(cancellationToken), user, viewers)
             )
         );
     }
@@ -126,36 +127,19 @@ internal static class CamerasApi
 
     private static async Task<Results<Ok<CameraSettingsView>, ProblemHttpResult>> GetSettingsAsync(
         CameraQueryService queryService,
-        CameraSettingsStore store,
-        CameraSecrets secrets,
+        ConnectionStore<NvrSettings> store,
+        Documents<CameraRules> cameraRules,
         CameraViewerAccess viewers,
+        VersionHeaders versions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     ) =>
         await QueryAsync(async () =>
         {
-            var connection = await store.GetConnectionAsync(cancellationToken);
-            var rules = await store.GetRulesAsync(cancellationToken);
+            var rules = versions.SendETag(await cameraRules.GetVersionedAsync(cancellationToken));
             var status = queryService.Status;
-            var broker = connection?.Broker is { } brokerSettings
-                ? new BrokerView(
-                    brokerSettings.Address.OriginalString,
-                    brokerSettings.User,
-                    secrets.Exists(CameraSecrets.Broker),
-                    brokerSettings.Fingerprint,
-                    brokerSettings.Topic
-                )
-                : null;
             return new CameraSettingsView(
-                connection is null
-                    ? null
-                    : new(
-                        connection.Address.OriginalString,
-                        connection.User,
-                        secrets.Exists(CameraSecrets.Nvr),
-                        connection.Fingerprint,
-                        broker
-                    ),
+                store.Find() is { } connection ? ToView(connection) : null,
                 rules,
                 ToViews(status, rules, user, viewers),
                 status.IsMqttActive,
@@ -165,23 +149,49 @@ internal static class CamerasApi
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ConnectAsync(
         NvrRequest request,
-        CameraSettingsService service,
+        FrigateEditor editor,
+        VersionHeaders versions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => ToResult(await service.ConnectAsync(request, GetUserName(user), cancellationToken));
+    )
+    {
+        var saved = await editor.SaveAsync("", request, versions.IfMatch, GetUserName(user), cancellationToken);
+        if (saved.Failed)
+        {
+            return saved.Error.ToProblem();
+        }
+
+        versions.SendETag(saved.Value.Version);
+        return TypedResults.NoContent();
+    }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> DisconnectAsync(
-        CameraSettingsService service,
+        FrigateEditor editor,
+        VersionHeaders versions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => ToResult(await service.DisconnectAsync(GetUserName(user), cancellationToken));
+    ) =>
+        await editor.RemoveAsync("", versions.IfMatch, GetUserName(user), cancellationToken) is { } error
+            ? error.ToProblem()
+            : TypedResults.NoContent();
 
     private static async Task<Results<NoContent, ProblemHttpResult>> UpdateRulesAsync(
         CameraRules rules,
-        CameraSettingsService service,
+        CameraRulesService service,
+        VersionHeaders versions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => ToResult(await service.UpdateRulesAsync(rules, GetUserName(user), cancellationToken));
+    )
+    {
+        var saved = await service.SaveAsync(rules, versions.IfMatch, GetUserName(user), cancellationToken);
+        if (saved.Failed)
+        {
+            return saved.Error.ToProblem();
+        }
+
+        versions.SendETag(saved.Value.Version);
+        return TypedResults.NoContent();
+    }
 
     private static async Task<Results<Ok<T>, ProblemHttpResult>> QueryAsync<T>(Func<Task<T>> query)
     {
@@ -203,8 +213,27 @@ internal static class CamerasApi
         }
     }
 
-    private static Results<NoContent, ProblemHttpResult> ToResult(ApiError? error) =>
-        error is null ? TypedResults.NoContent() : error.ToProblem();
+    private static NvrView ToView(Connection<NvrSettings> connection)
+    {
+        var settings = connection.Settings;
+        var brokerView = settings.Broker is { } broker
+            ? new BrokerView(
+                broker.Address.OriginalString,
+                broker.User,
+                connection.HasSecret(NvrSettings.BrokerPasswordName),
+                broker.Fingerprint,
+                broker.Topic
+            )
+            : null;
+        return new(
+            settings.Address.OriginalString,
+            settings.User,
+            connection.HasSecret(NvrSettings.PasswordName),
+            settings.Fingerprint,
+            brokerView,
+            connection.Version
+        );
+    }
 
     private static IReadOnlyList<CameraView> ToViews(
         CameraSystemStatus status,

@@ -1,4 +1,5 @@
 using Jarvis.Integrations.Notifications;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Jarvis.Platform.Search;
@@ -14,8 +15,8 @@ internal static class CamerasSetup
             o.PersonalEventTypes.UnionWith(["camera.face", "camera.person"])
         );
         builder
-            .Services.AddSingleton<CameraSettingsStore>()
-            .AddSingleton<CameraSecrets>()
+            .Services.AddConnections(NvrSettings.Kind)
+            .AddDocuments(CameraRules.Kind)
             .AddSingleton<NvrConnectionProvider>()
             .AddSingleton<VisitorAlertDebouncer>()
             .AddSingleton<MjpegStreamRegistry>()
@@ -25,7 +26,8 @@ internal static class CamerasSetup
             .AddSingleton<CameraViewerAccess>()
             .AddSingleton<ISimulatedSource>(s => s.GetRequiredService<CameraMonitor>())
             .AddSingleton<CameraMediaEndpoints>()
-            .AddSingleton<CameraSettingsService>()
+            .AddSingleton<FrigateEditor>()
+            .AddSingleton<CameraRulesService>()
             .AddSingleton<IIntegrationStatus, CameraIntegrationStatus>()
             .AddSingleton<CameraQueryService>();
         builder.Services.AddWorker<CameraImageStore>();

@@ -8,16 +8,23 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Jarvis.Integrations.Home;
 
-/// <summary>The address of Home Assistant and a long-lived access token.</summary>
+/// <summary>The address of Home Assistant and a long-lived access token. Null keeps the token for the same address.</summary>
 public sealed record ConnectHomeRequest(
     [property: Required, StringLength(300)] string Address,
-    [property: Required, StringLength(2_000)] string Token
+    [property: StringLength(2_000)] string? Token = null
 );
 
 /// <summary>
 /// The smart home configuration. The address is null if Home Assistant is not connected. The token is never returned.
+/// <c>ConnectionVersion</c> is for <c>If-Match</c> when the connection is changed.
 /// </summary>
-public sealed record HomeSetupView(HomeLinkView Link, Uri? Address, string Unit, HomeSettings Settings);
+public sealed record HomeSetupView(
+    HomeLinkView Link,
+    Uri? Address,
+    string Unit,
+    HomeSettings Settings,
+    long ConnectionVersion
+);
 
 /// <summary>The first matching entities and the total number of matches.</summary>
 public sealed record EntityPage(IReadOnlyList<HomeEntityView> Items, int Total);
@@ -40,8 +47,8 @@ internal static class HomeApi
         read.MapGet("/presence", GetPresenceHistoryAsync)
             .ProducesProblem(503)
             .WithSummary("Lists recent arrivals and departures, newest first.");
-        api.MapGet("/settings", async (HomeSettingsService service, CancellationToken cancellationToken) =>
-                TypedResults.Ok(await service.GetAsync(cancellationToken))
+        api.MapGet("/settings", async (HomeSettingsService service, VersionHeaders versions, CancellationToken cancellationToken) =>
+                TypedResults.Ok(versions.SendETag(await service.GetAsync(cancellationToken)))
             )
             .RequireAuthorization("operator")
             .ProducesProblem(503)
@@ -57,8 +64,8 @@ internal static class HomeApi
             .ProducesProblem(422)
             .WithSummary("Tests and saves the Home Assistant connection.");
         write
-            .MapPost("/connection/test", async (HomeSettingsService service, CancellationToken cancellationToken) =>
-                (await service.TestAsync(cancellationToken)).ToHttpResult()
+            .MapPost("/connection/test", async (HomeAssistantEditor editor, CancellationToken cancellationToken) =>
+                (await editor.TestCurrentAsync(cancellationToken)).ToHttpResult()
             )
             .ProducesProblem(409)
             .ProducesProblem(422)
@@ -93,28 +100,52 @@ internal static class HomeApi
 
     private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> ConnectAsync(
         ConnectHomeRequest request,
+        HomeAssistantEditor editor,
         HomeSettingsService service,
+        VersionHeaders versions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => (await service.ConnectAsync(request, GetUserName(user), cancellationToken)).ToHttpResult();
+    )
+    {
+        var saved = await editor.SaveAsync("", request, versions.IfMatch, GetUserName(user), cancellationToken);
+        return saved.Failed ? saved.Error.ToProblem() : await GetConnectionViewAsync(service, versions);
+    }
 
     private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> DisconnectAsync(
+        HomeAssistantEditor editor,
         HomeSettingsService service,
+        VersionHeaders versions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => (await service.DisconnectAsync(GetUserName(user), cancellationToken)).ToHttpResult();
+    ) =>
+        await editor.RemoveAsync("", versions.IfMatch, GetUserName(user), cancellationToken) is { } error
+            ? error.ToProblem()
+            : await GetConnectionViewAsync(service, versions);
+
+    private static async Task<Ok<HomeSetupView>> GetConnectionViewAsync(HomeSettingsService service, VersionHeaders versions)
+    {
+        var view = (await service.GetAsync(CancellationToken.None)).Value;
+        versions.SendETag(view.ConnectionVersion);
+        return TypedResults.Ok(view);
+    }
 
     private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> UpdateSettingsAsync(
         HomeSettings settings,
         HomeSettingsService service,
+        VersionHeaders versions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => (await service.UpdateAsync(settings, GetUserName(user), cancellationToken)).ToHttpResult();
+    ) =>
+        await service.UpdateAsync(settings, versions.IfMatch, GetUserName(user), cancellationToken) is { } error
+            ? error.ToProblem()
+            : TypedResults.Ok(versions.SendETag(await service.GetAsync(CancellationToken.None)));
 
     private static string GetUserName(ClaimsPrincipal user) => user.FindFirst("sub")?.Value ?? "unknown";
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
+[JsonSerializable(typeof(DemoHomeSettings))]
+[JsonSerializable(typeof(HomeAssistantSettings))]
 [JsonSerializable(typeof(HomeLinkView))]
 [JsonSerializable(typeof(HomeSettings))]
 [JsonSerializable(typeof(LockView))]

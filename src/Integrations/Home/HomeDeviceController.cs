@@ -249,7 +249,7 @@ internal sealed class HomeDeviceController(
     public async Task<JsonElement> GetRawStateAsync(string id, CancellationToken cancellationToken)
     {
         var (exposed, _) = Get(id);
-        return await client.GetStateAsync(await GetAccessAsync(cancellationToken), exposed.Id, cancellationToken);
+        return await client.GetStateAsync(GetAccess(), exposed.Id, cancellationToken);
     }
 
     private static Verification CheckService(ExposedEntity exposed, string service, HomeEntity before, HomeEntity after)
@@ -297,7 +297,7 @@ internal sealed class HomeDeviceController(
     )
     {
         data["entity_id"] = exposed.Id;
-        var access = await GetAccessAsync(cancellationToken);
+        var access = GetAccess();
         using var waitCancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var stateChange = stateWorker.WaitAsync(exposed.Id, isDone, ConfirmationTimeout, waitCancellation.Token);
         var serviceCall = HomeServiceCall.SendAsync(
@@ -358,6 +358,5 @@ internal sealed class HomeDeviceController(
             );
     }
 
-    private async Task<HomeAccess> GetAccessAsync(CancellationToken cancellationToken) =>
-        await store.GetAccessAsync(cancellationToken) ?? throw new HomeException(HomeException.NotSetUpMessage);
+    private HomeAccess GetAccess() => store.GetAccess() ?? throw new HomeException(HomeException.NotSetUpMessage);
 }

@@ -9,8 +9,8 @@ internal sealed class HomeReferences(HomeSettingsStore store) : IReferenceSource
 
     public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken)
     {
-        await store.LoadAsync(cancellationToken);
-        return Read(store.Settings).Select(cluster => new Reference(cluster, "Presence detection", Effect));
+        var settings = await store.GetVersionedAsync(cancellationToken);
+        return Read(settings.Value).Select(cluster => new Reference(cluster, "Presence detection", Effect));
     }
 
     public IEnumerable<ReferenceTarget> Read(HomeSettings request) =>

@@ -7,8 +7,10 @@ namespace Jarvis.Integrations.Home;
 /// </summary>
 public sealed record HomeSettings
 {
+    internal const int MaxEntities = 500;
+
     /// <summary>The exposed Home Assistant entities. All others are neither shown nor controlled.</summary>
-    [Length(0, 500)]
+    [Length(0, MaxEntities)]
     public IReadOnlyList<ExposedEntity> Entities { get; set; } = [];
 
     /// <summary>The minimum thermostat target, in Home Assistant's temperature unit.</summary>
@@ -38,6 +40,8 @@ public sealed record ExposedEntity(
 /// <summary>Settings for presence detection.</summary>
 public sealed record PresenceSettings
 {
+    internal const int MaxPeople = 32;
+
     public bool On { get; set; } = true;
 
     /// <summary>The retention of the presence history, in days.</summary>
@@ -51,7 +55,7 @@ public sealed record PresenceSettings
     [StringLength(32)]
     public string? Cluster { get; init; }
 
-    [Length(0, 32)]
+    [Length(0, MaxPeople)]
     public IReadOnlyList<Resident> People { get; set; } = [];
 }
 

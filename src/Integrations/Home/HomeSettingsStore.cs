@@ -1,106 +1,175 @@
 using System.Data.Common;
-using System.Text.Json;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Demo;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Integrations.Home;
 
 /// <summary>The address of Home Assistant and a long-lived access token.</summary>
 internal sealed record HomeAccess(Uri Address, string Token, bool Simulated);
 
-/// <summary>Stores the token in a separate file.</summary>
-internal sealed class HomeSecrets(SecretProtector protector) : SecretFiles(protector, "home", "token");
+/// <summary>The smart home settings that were saved for the demo's Home Assistant.</summary>
+internal sealed record DemoHomeSettings(HomeSettings Settings);
 
 /// <summary>
-/// Stores the smart home settings. If no Home Assistant is connected and the demo is running, the demo's settings
-/// apply.
+/// Selects the smart home settings and the Home Assistant that apply: the demo's, if it is running and no Home Assistant is
+/// connected.
 /// </summary>
-internal sealed class HomeSettingsStore(AppDb db, HomeSecrets secrets, DemoSimulator demo)
+internal sealed class HomeSettingsStore
 {
-    public const string TokenKey = "home-assistant";
-    private volatile StoredSettings? _stored;
+    private static readonly ApiError NotConnected = ApiError.Conflict(
+        "HOME_NONE",
+        "Connect Home Assistant first. Without it, presence can be detected only by a phone's IP address."
+    );
+    private readonly ConnectionStore<HomeAssistantSettings> _connections;
+    private readonly Documents<HomeSettings> _settings;
+    private readonly Documents<DemoHomeSettings> _demoSettings;
+    private readonly DemoSimulator _demo;
+
+    public HomeSettingsStore(
+        ConnectionStore<HomeAssistantSettings> connections,
+        Documents<HomeSettings> settings,
+        Documents<DemoHomeSettings> demoSettings,
+        DemoSimulator demo
+    )
+    {
+        _connections = connections;
+        _settings = settings;
+        _demoSettings = demoSettings;
+        _demo = demo;
+        connections.Documents.Changed += _ => Saved?.Invoke();
+        settings.Changed += _ => Saved?.Invoke();
+        demoSettings.Changed += _ => Saved?.Invoke();
+    }
 
     public event Action? Saved;
 
-    /// <summary>The effective settings. Nothing is exposed before <see cref="LoadAsync"/> has run.</summary>
+    /// <summary>The effective settings. Nothing is exposed while they cannot be read.</summary>
     public HomeSettings Settings =>
-        _stored switch
-        {
-            { Address: not null, Settings: { } saved } => saved,
-            not null when demo.Home is { } demoHome => _stored.Settings ?? FromDemo(demoHome),
-            { Presence: { } presence } => new() { Presence = presence },
-            { Settings: { } demoSettings } => WithoutDemoEntities(demoSettings),
-            _ => new(),
-        };
+        UsesDemo ? (_demoSettings.FindCached() ?? _demoSettings.FindDefault("")!).Settings : OwnSettings;
 
     /// <summary>Null if no Home Assistant is connected.</summary>
-    public Uri? Address => _stored?.Address ?? demo.Home?.Address;
+    public Uri? Address => UsesDemo ? _demo.Home?.Address : _connections.Documents.FindCached()?.Address;
 
-    /// <exception cref="DbException">The database cannot be read.</exception>
-    public async ValueTask LoadAsync(CancellationToken cancellationToken)
+    private HomeSettings OwnSettings => _settings.FindCached() ?? _settings.FindDefault("")!;
+
+    private bool UsesDemo => _demo.Home is not null && _connections.Documents.ListCached() is [];
+
+    public static void Register(IServiceCollection services) =>
+        services
+            .AddConnections(HomeAssistantSettings.Kind)
+            .AddDocuments(
+                new DocumentKind<HomeSettings>("home-settings", HomeJson.Default.HomeSettings)
+                {
+                    Validate = HomeSettingsValidator.Validate,
+                    IsEditable = true,
+                },
+                (provider, _) =>
+                    provider.GetRequiredService<Documents<DemoHomeSettings>>().FindCached() is { } stored
+                        ? WithoutDemoEntities(stored.Settings)
+                        : new()
+            )
+            .AddDocuments(
+                new DocumentKind<DemoHomeSettings>("demo-home-settings", HomeJson.Default.DemoHomeSettings)
+                {
+                    Validate = stored => HomeSettingsValidator.Validate(stored.Settings),
+                    IsEditable = true,
+                },
+                (provider, _) => new(provider.GetRequiredService<DemoSimulator>().Home is { } home ? FromDemo(home) : new())
+            )
+            .AddSingleton<HomeSettingsStore>();
+
+    /// <summary>Returns the effective settings.</summary>
+    /// <exception cref="DbException">They cannot be read.</exception>
+    public async Task<Versioned<HomeSettings>> GetVersionedAsync(CancellationToken cancellationToken)
     {
-        if (_stored is not null)
+        if (!UsesDemo)
         {
-            return;
+            return await _settings.GetVersionedAsync(cancellationToken);
         }
 
-        var row = await db.ReadAsync(context => context.Set<HomeSettingsEntity>().SingleOrDefault(), cancellationToken);
-        _stored = row is null ? new(null, null) : ToSettings(row);
+        var (stored, version) = await _demoSettings.GetVersionedAsync(cancellationToken);
+        return new(stored.Settings, version);
     }
+
+    /// <summary>Returns the saved connection, which is never the demo's.</summary>
+    /// <exception cref="DbException">It cannot be read.</exception>
+    public Connection<HomeAssistantSettings>? FindConnection() => _connections.Find();
 
     /// <summary>Returns null if Home Assistant is not set up.</summary>
-    /// <exception cref="IOException">The token cannot be read.</exception>
-    /// <exception cref="UnauthorizedAccessException">The token cannot be read.</exception>
-    public async Task<HomeAccess?> GetAccessAsync(CancellationToken cancellationToken)
+    /// <exception cref="DbException">The connection cannot be read.</exception>
+    /// <exception cref="SecretUnavailableException">The token cannot be decrypted.</exception>
+    public HomeAccess? GetAccess()
     {
-        if (_stored?.Address is { } address)
+        if (FindConnection() is { } connection)
         {
-            var token = await Task.Run(() => secrets.Read(TokenKey), cancellationToken);
-            return new(address, PastedText.Clean(token), Simulated: false);
+            return ToAccess(connection);
         }
 
-        return demo.Home is { } demoHome ? new(demoHome.Address, demoHome.Token, Simulated: true) : null;
+        return _demo.Home is { } demoHome ? new(demoHome.Address, demoHome.Token, Simulated: true) : null;
     }
 
-    /// <summary>
-    /// Returns the initial settings for a connection. A different instance has no exposed entities but keeps the
-    /// residents.
-    /// </summary>
-    public HomeSettings GetInitialSettings(Uri address) =>
-        Address == address
-            ? Settings
-            : _stored switch
-            {
-                { Address: not null, Settings: { } saved } => new() { Presence = saved.Presence },
-                { Presence: { } presence } => new() { Presence = presence },
-                _ => WithoutDemoEntities(Settings),
-            };
+    /// <exception cref="SecretUnavailableException">The token cannot be decrypted.</exception>
+    public static HomeAccess ToAccess(Connection<HomeAssistantSettings> connection) =>
+        new(
+            connection.Settings.Address,
+            PastedText.Clean(connection.GetSecret(HomeAssistantSettings.TokenName) ?? ""),
+            Simulated: false
+        );
 
-    /// <summary>Saves a new Home Assistant connection.</summary>
-    public async Task ConnectAsync(Uri address, string token, HomeSettings settings)
+    /// <summary>Returns the settings for an instance, or for none. Only the residents move to another instance.</summary>
+    public HomeSettings GetSettingsFor(Uri? address) =>
+        address is not null && address == Address ? Settings : new() { Presence = OwnSettings.Presence };
+
+    /// <summary>Replaces the settings inside a write, and discards those of the demo.</summary>
+    public void Replace(SqliteConnection database, HomeSettings settings)
     {
-        using var change = await SecretChange.BeginAsync(secrets);
-        change.Set(TokenKey, token);
-        await SaveAsync(new(address, settings));
-        change.Commit();
+        _settings.Save(database, settings);
+        _demoSettings.Delete(database);
     }
 
-    public Task UpdateAsync(HomeSettings settings) =>
-        SaveAsync(Address is null ? new(null, null, settings.Presence) : _stored! with { Settings = settings });
+    /// <summary>Saves a form. Returns the error, or null.</summary>
+    public Task<ApiError?> SaveAsync(HomeSettings settings, long? version, CancellationToken cancellationToken) =>
+        _settings.Db.WriteAsync(
+            database => UsesDemo ? SaveForDemo(database, settings, version) : Save(database, settings, version),
+            cancellationToken
+        );
 
-    /// <summary>Deletes the connection and the exposed entities, but keeps the residents.</summary>
-    public async Task DisconnectAsync()
+    private ApiError? SaveForDemo(SqliteConnection database, HomeSettings settings, long? version)
     {
-        if (_stored is not { Address: not null } saved)
+        var merged = _demoSettings.Merge(database, new DemoHomeSettings(settings), version);
+        if (!merged.Failed)
         {
-            return;
+            _demoSettings.Save(database, merged.Value.Value);
         }
 
-        using var change = await SecretChange.BeginAsync(secrets);
-        change.Delete(TokenKey);
-        await SaveAsync(new(null, null, saved.Settings?.Presence));
-        change.Commit();
+        return merged.Error;
     }
+
+    private ApiError? Save(SqliteConnection database, HomeSettings settings, long? version)
+    {
+        var merged = _settings.Merge(database, settings, version);
+        if (merged.Failed)
+        {
+            return merged.Error;
+        }
+
+        var changed = merged.Value.Value;
+        if (Address is null && AddsEntity(changed))
+        {
+            return NotConnected;
+        }
+
+        Replace(database, Address is null ? new() { Presence = changed.Presence } : changed);
+        return null;
+    }
+
+    private bool AddsEntity(HomeSettings settings) =>
+        settings.Entities.Count > 0
+        || settings.Presence.People.Any(person =>
+            person.Entity is not null && OwnSettings.Presence.People.All(existing => existing.Entity != person.Entity)
+        );
 
     /// <summary>
     /// Returns the settings that remain valid without the demo: the residents who have a phone address.
@@ -117,30 +186,6 @@ internal sealed class HomeSettingsStore(AppDb db, HomeSecrets secrets, DemoSimul
             },
         };
 
-    private async Task SaveAsync(StoredSettings storedSettings)
-    {
-        var row = new HomeSettingsEntity
-        {
-            Address = storedSettings.Address?.ToString(),
-            SettingsJson = JsonSerializer.Serialize(storedSettings.Settings!, HomeJson.Default.HomeSettings),
-            PresenceJson = storedSettings.Presence is null
-                ? null
-                : JsonSerializer.Serialize(storedSettings.Presence, HomeJson.Default.PresenceSettings),
-        };
-        await db.WriteAsync(context => context.Upsert(row), CancellationToken.None);
-        _stored = storedSettings;
-        Saved?.Invoke();
-    }
-
-    private static StoredSettings ToSettings(HomeSettingsEntity row) =>
-        new(
-            row.Address is null ? null : new(row.Address),
-            JsonSerializer.Deserialize(row.SettingsJson, HomeJson.Default.HomeSettings),
-            row.PresenceJson is null
-                ? null
-                : JsonSerializer.Deserialize(row.PresenceJson, HomeJson.Default.PresenceSettings)
-        );
-
     private static HomeSettings FromDemo(DemoHome demoHome) =>
         new()
         {
@@ -150,6 +195,4 @@ internal sealed class HomeSettingsStore(AppDb db, HomeSecrets secrets, DemoSimul
                 People = [.. demoHome.People.Select(p => new Resident { Name = p.Name, Entity = p.Id })],
             },
         };
-
-    private sealed record StoredSettings(Uri? Address, HomeSettings? Settings, PresenceSettings? Presence = null);
 }

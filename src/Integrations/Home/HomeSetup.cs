@@ -12,10 +12,10 @@ internal static class HomeSetup
     {
         builder.Services.Configure<EventsOptions>(o => o.PersonalEventTypes.Add("home.presence"));
         HomeAssistantClient.AddHttpClient(builder.Services);
+        HomeSettingsStore.Register(builder.Services);
         builder
-            .Services.AddSingleton<HomeSecrets>()
-            .AddSingleton<HomeSettingsStore>()
-            .AddSingleton<HomeAssistantClient>()
+            .Services.AddSingleton<HomeAssistantClient>()
+            .AddSingleton<HomeAssistantEditor>()
             .AddSingleton<HomeDeviceController>()
             .AddSingleton<HomeSettingsService>()
             .AddSingleton<IIntegrationStatus, HomeIntegrationStatus>()

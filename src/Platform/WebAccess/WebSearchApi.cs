@@ -49,7 +49,7 @@ internal static class WebSearchApi
             .RequireAuthorization("admin")
             .AddEndpointFilter(new StorageErrorFilter("the web search settings"))
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
-        api.MapGet("/", (WebSearchSettingsService service) => TypedResults.Ok(service.Get()))
+        api.MapGet("/", (WebSearchEditor editor, VersionHeaders versions) => TypedResults.Ok(versions.SendETag(editor.Get())))
             .WithSummary("Gets the search engine and its status.");
         var write = api.MapGroup("").ProducesProblem(409).ProducesProblem(503);
         write
@@ -63,21 +63,30 @@ internal static class WebSearchApi
 
     private static async Task<Results<Ok<WebSearchView>, ProblemHttpResult>> SaveAsync(
         WebSearchRequest request,
-        WebSearchSettingsService service,
+        WebSearchEditor editor,
+        VersionHeaders versions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => (await service.SaveAsync(request, GetUserName(user), cancellationToken)).ToHttpResult();
+    )
+    {
+        var saved = await editor.SaveAsync("", request, versions.IfMatch, GetUserName(user), cancellationToken);
+        return saved.Failed ? saved.Error.ToProblem() : TypedResults.Ok(versions.SendETag(editor.Get()));
+    }
 
     private static async Task<Results<Ok<WebSearchView>, ProblemHttpResult>> DeleteAsync(
-        WebSearchSettingsService service,
+        WebSearchEditor editor,
+        VersionHeaders versions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => (await service.DeleteAsync(GetUserName(user), cancellationToken)).ToHttpResult();
+    ) =>
+        await editor.RemoveAsync("", versions.IfMatch, GetUserName(user), cancellationToken) is { } error
+            ? error.ToProblem()
+            : TypedResults.Ok(versions.SendETag(editor.Get()));
 
     private static async Task<Results<Ok<IntegrationTestResult>, ProblemHttpResult>> TestAsync(
-        WebSearchSettingsService service,
+        WebSearchEditor editor,
         CancellationToken cancellationToken
-    ) => (await service.TestAsync(cancellationToken)).ToHttpResult();
+    ) => (await editor.TestCurrentAsync(cancellationToken)).ToHttpResult();
 
     private static string GetUserName(ClaimsPrincipal user) => user.FindFirst("sub")?.Value ?? "unknown";
 }

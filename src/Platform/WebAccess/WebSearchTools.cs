@@ -9,7 +9,7 @@ namespace Jarvis.Platform.WebAccess;
 /// <summary>The tool that searches the web. Its output is untrusted text.</summary>
 [RequiresIntegration(Integration.WebSearch)]
 internal sealed class WebSearchTools(
-    WebSearchSettingsStore settings,
+    SearchEngineProvider provider,
     WebSearchClient search,
     WebExfiltrationGuard guard
 )
@@ -34,7 +34,7 @@ internal sealed class WebSearchTools(
         CancellationToken cancellationToken = default
     )
     {
-        var engine = settings.Engine
+        var engine = provider.Engine
             ?? throw new ReadFailedException(
                 "No search engine is set up. An administrator can add one under Settings → Web search."
             );

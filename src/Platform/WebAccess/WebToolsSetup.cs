@@ -1,6 +1,5 @@
-using Jarvis.Platform.Core;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Search;
-using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Jarvis.Platform.WebAccess;
 
@@ -17,11 +16,11 @@ internal static class WebToolsSetup
         PublicWebClient.AddHttpClient(builder.Services);
         builder.Services.AddSingleton(HostResolver.Default).AddSingleton<PublicWebClient>();
         builder.Services.AddSingleton<WebSearchClient>().AddSingleton<WebExfiltrationGuard>();
-        builder.Services.TryAddSingleton<ConnectionFiles>();
         builder
-            .Services.AddSingleton<WebSearchSettingsStore>()
-            .AddSingleton<IIntegrationStatus>(services => services.GetRequiredService<WebSearchSettingsStore>())
-            .AddSingleton<WebSearchSettingsService>();
+            .Services.AddConnections(WebSearchSettings.Kind)
+            .AddSingleton<SearchEngineProvider>()
+            .AddSingleton<IIntegrationStatus>(services => services.GetRequiredService<SearchEngineProvider>())
+            .AddSingleton<WebSearchEditor>();
         return builder;
     }
 }

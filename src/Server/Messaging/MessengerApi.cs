@@ -56,15 +56,17 @@ internal static class MessengerApi
     }
 
     private static async Task<Ok<MessengerSettingsView>> GetSettingsAsync(
-        MessengerSettingsService settings,
+        MessengerSettingsEditor settings,
+        VersionHeaders versions,
         CancellationToken cancellationToken
-    ) => TypedResults.Ok(await settings.GetAsync(cancellationToken));
+    ) => TypedResults.Ok(versions.SendETag(await settings.GetAsync(cancellationToken)));
 
     private static async Task<Results<Ok<MessengerSettingsView>, ProblemHttpResult>> SaveSettingsAsync(
         MessengerSettingsRequest request,
         HttpContext http,
         CurrentUser user,
-        MessengerSettingsService settings,
+        MessengerSettingsEditor settings,
+        VersionHeaders versions,
         CancellationToken cancellationToken
     )
     {
@@ -76,9 +78,10 @@ internal static class MessengerApi
             return confirmationNeeded.ToProblem();
         }
 
-        return await settings.SaveAsync(request, user.Name, cancellationToken) is { } error
-            ? error.ToProblem()
-            : TypedResults.Ok(await settings.GetAsync(cancellationToken));
+        var saved = await settings.SaveAsync("", request, versions.IfMatch, user.Name, cancellationToken);
+        return saved.Failed
+            ? saved.Error.ToProblem()
+            : TypedResults.Ok(versions.SendETag(await settings.GetAsync(cancellationToken)));
     }
 
     private static async Task<Ok<IReadOnlyList<MessengerLinkView>>> ListLinksAsync(

@@ -1,5 +1,5 @@
-using System.Text.Json;
 using Jarvis.Integrations.Notifications;
+using Jarvis.Platform.Core;
 using Jarvis.Safety;
 
 namespace Jarvis.Server.Messaging;
@@ -7,9 +7,8 @@ namespace Jarvis.Server.Messaging;
 /// <summary>Finds the bot from the current settings and notification channels, and holds the state of its connection.</summary>
 internal sealed class MessengerConnection(
     IEnumerable<IMessenger> messengers,
-    MessengerStore store,
+    Documents<MessengerSettings> store,
     ChannelStore channels,
-    ChannelSender sender,
     TimeProvider time
 ) : IDisposable
 {
@@ -32,13 +31,13 @@ internal sealed class MessengerConnection(
         messengers.FirstOrDefault(m => m.Service == channel.Kind);
 
     /// <summary>Returns null if the channel's secrets cannot be read.</summary>
-    public ChannelValues? FindValues(StoredChannel channel)
+    public static ChannelValues? FindValues(StoredChannel channel)
     {
         try
         {
-            return sender.GetValues(channel);
+            return channel.GetValues();
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
+        catch (SecretUnavailableException)
         {
             return null;
         }
@@ -47,7 +46,7 @@ internal sealed class MessengerConnection(
     /// <summary>Returns the bot, which is null while the chat is off, or the reason why it cannot be used.</summary>
     public async Task<Result<MessengerBot?, string>> FindBotAsync(CancellationToken cancellationToken)
     {
-        var settings = await store.GetSettingsAsync(cancellationToken);
+        var settings = await store.GetAsync(cancellationToken);
         if (!settings.Enabled)
         {
             return new(value: null);

@@ -5,7 +5,7 @@ namespace Jarvis.Server.Messaging;
 /// <summary>Identifies the sender of an update, and lets only a new, original update of a linked user act.</summary>
 internal sealed class UpdateDispatcher(
     MessengerConnection connection,
-    MessengerStore store,
+    HandledUpdateStore store,
     MessengerLinkStore links,
     LinkService linkService,
     MessageHandler messages,

@@ -1,7 +1,7 @@
 using Jarvis.Assistant.Chat;
 using Jarvis.Integrations.Clusters;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
-using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Jarvis.Server.Voice;
 
@@ -26,11 +26,11 @@ internal static class VoiceSetup
             .AddSingleton<SpokenPlans>()
             .AddSingleton<IPlanDelivery>(services => services.GetRequiredService<SpokenPlans>())
             .AddSingleton<VoiceService>();
-        builder.Services.TryAddSingleton<ConnectionFiles>();
         builder
-            .Services.AddSingleton<SpeechToTextStore>()
-            .AddSingleton<TextToSpeechStore>()
-            .AddSingleton<SpeechServerService>();
+            .Services.AddConnections(SpeechServerSettings.Kind)
+            .AddSingleton<SpeechToTextProvider>()
+            .AddSingleton<TextToSpeechProvider>()
+            .AddSingleton<SpeechServerEditor>();
         SpeechServerClient.AddHttpClient(builder.Services);
         return builder;
     }

@@ -13,7 +13,7 @@ internal sealed class CameraAnalysisTools(
     CameraQueryService queryService,
     CameraMediaEndpoints media,
     CameraImageStore images,
-    CameraSettingsStore store,
+    Documents<CameraRules> cameraRules,
     ImageAnalyzer reader,
     TimeProvider clock
 )
@@ -58,7 +58,7 @@ internal sealed class CameraAnalysisTools(
             media.GetLatestImageAsync(cameraInfo.Name, cancellationToken)
         );
         var at = clock.GetUtcNow();
-        var rules = await store.GetRulesAsync(cancellationToken);
+        var rules = await cameraRules.GetAsync(cancellationToken);
         try
         {
             var analysis = await reader.AnalyzeAsync(

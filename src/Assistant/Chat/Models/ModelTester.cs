@@ -13,7 +13,8 @@ namespace Jarvis.Assistant.Chat;
 internal sealed class ModelTester(
     ProviderChain chain,
     ToolDeclarations declarations,
-    CameraSettingsStore cameras,
+    Documents<NvrSettings> frigate,
+    Documents<CameraRules> cameraRules,
     TimeProvider time
 )
 {
@@ -127,12 +128,12 @@ internal sealed class ModelTester(
 
     private async Task<bool> GetsCameraImagesAsync(ModelProvider provider, CancellationToken cancellationToken)
     {
-        if (await cameras.GetConnectionAsync(cancellationToken) is null)
+        if (await frigate.FindAsync("", cancellationToken) is null)
         {
             return false;
         }
 
-        var rules = await cameras.GetRulesAsync(cancellationToken);
+        var rules = await cameraRules.GetAsync(cancellationToken);
         var isChosen = rules.Model is null || rules.Model.Equals(provider.Name, StringComparison.OrdinalIgnoreCase);
         return isChosen && (provider.IsOnLocalNetwork || rules.Cloud.Count > 0);
     }

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Demo;
 
@@ -6,8 +7,7 @@ namespace Jarvis.Integrations.Cameras;
 
 /// <summary>Provides the connection to the configured Frigate server, or else to the demo's.</summary>
 internal sealed class NvrConnectionProvider(
-    CameraSettingsStore store,
-    CameraSecrets secrets,
+    ConnectionStore<NvrSettings> store,
     DemoNvr simulated,
     OutboundTransport transport
 ) : IDisposable
@@ -32,14 +32,13 @@ internal sealed class NvrConnectionProvider(
                 return current;
             }
 
-            var settings = _stale ? await store.GetConnectionAsync(cancellationToken) : null;
-            if (settings is not null)
+            if (_stale && store.Find() is { } saved)
             {
                 Replace(
                     new(
-                        settings,
-                        secrets.ReadPassword(CameraSecrets.Nvr),
-                        settings.Broker is null ? null : secrets.ReadPassword(CameraSecrets.Broker),
+                        saved.Settings,
+                        saved.GetSecret(NvrSettings.PasswordName),
+                        saved.GetSecret(NvrSettings.BrokerPasswordName),
                         transport,
                         simulated: false
                     )
@@ -60,7 +59,7 @@ internal sealed class NvrConnectionProvider(
             _stale = false;
             return _connection;
         }
-        catch (Exception e) when (e is DbException or IOException or UnauthorizedAccessException)
+        catch (Exception e) when (e is DbException or SecretUnavailableException)
         {
             throw new NvrException($"Cannot read the Frigate connection settings: {e.Message}");
         }

@@ -114,7 +114,6 @@ internal sealed partial class HomeAssistantStateWorker(
             );
             try
             {
-                await store.LoadAsync(session.Token);
                 if (_current.Address != store.Address)
                 {
                     _offlineSince = null;
@@ -122,7 +121,7 @@ internal sealed partial class HomeAssistantStateWorker(
                     Publish(CreateInitialSnapshot());
                 }
 
-                if (await store.GetAccessAsync(session.Token) is not { } access)
+                if (store.GetAccess() is not { } access)
                 {
                     await Task.Delay(Timeout.InfiniteTimeSpan, time, session.Token);
                     continue;

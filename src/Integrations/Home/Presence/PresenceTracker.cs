@@ -15,7 +15,7 @@ internal sealed class PresenceTracker(
     HomeSettingsStore store,
     PresenceStore history,
     PhoneScanner phoneScanner,
-    CameraSettingsStore cameraSettings,
+    Documents<CameraRules> cameraRules,
     EventLog events,
     DemoSimulator demo,
     TimeProvider time,
@@ -54,8 +54,8 @@ internal sealed class PresenceTracker(
 
     protected override async Task TickAsync(CancellationToken cancellationToken)
     {
-        await store.LoadAsync(cancellationToken);
-        await UpdateAsync(store.Settings.Presence, cancellationToken);
+        var settings = await store.GetVersionedAsync(cancellationToken);
+        await UpdateAsync(settings.Value.Presence, cancellationToken);
     }
 
     private async Task UpdateAsync(PresenceSettings settings, CancellationToken cancellationToken)
@@ -198,7 +198,7 @@ internal sealed class PresenceTracker(
             // A face in the garden or on the street does not mean that the resident came home.
             if (
                 settings.People.Any(p => name.Equals(p.Face ?? p.Name, StringComparison.OrdinalIgnoreCase))
-                && (await cameraSettings.GetRulesAsync(cancellationToken)).IsEntrance(camera)
+                && (await cameraRules.GetAsync(cancellationToken)).IsEntrance(camera)
             )
             {
                 _faceSeenAt[name] = row.At;

@@ -69,7 +69,7 @@ internal static class PbsApi
     {
         if (await registry.FindAsync(key, cancellationToken) is not { } connection)
         {
-            return PbsConnectionService.Unknown(key).ToProblem();
+            return PbsEditor.Unknown(key).ToProblem();
         }
 
         var state = (await connection.GetStateAsync(cancellationToken)).GetNamespace(datastore, ns);
@@ -89,7 +89,7 @@ internal static class PbsApi
     ) =>
         await registry.FindAsync(key, cancellationToken) is { } connection
             ? TypedResults.Ok((await connection.GetFreshStateAsync(cancellationToken)).ToView())
-            : PbsConnectionService.Unknown(key).ToProblem();
+            : PbsEditor.Unknown(key).ToProblem();
 
     private static async Task<Results<Ok<PbsProbeResponse>, ProblemHttpResult>> ProbeAsync(
         ProbeRequest request,
@@ -103,12 +103,12 @@ internal static class PbsApi
 
     private static async Task<Results<Created<PbsServerView>, ProblemHttpResult>> AddAsync(
         PbsServerRequest request,
-        PbsConnectionService service,
+        PbsEditor editor,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
     {
-        var saved = await service.SaveAsync(null, request, user.Identity!.Name!, cancellationToken);
+        var saved = await editor.SaveAsync(null, request, null, user.Identity!.Name!, cancellationToken);
         if (saved.Value is not { } connection)
         {
             return saved.Error!.ToProblem();
@@ -121,14 +121,16 @@ internal static class PbsApi
     private static async Task<Results<Ok<PbsServerSettings>, ProblemHttpResult>> GetSettingsAsync(
         string key,
         PbsRegistry registry,
+        VersionHeaders versions,
         CancellationToken cancellationToken
     )
     {
         if (await registry.FindAsync(key, cancellationToken) is not { Settings: var settings } connection)
         {
-            return PbsConnectionService.Unknown(key).ToProblem();
+            return PbsEditor.Unknown(key).ToProblem();
         }
 
+        versions.SendETag(connection.Version);
         var tokenId = connection.Token is { } token ? PbsConnectionTester.GetTokenId(token) : null;
         return TypedResults.Ok(
             new PbsServerSettings(
@@ -145,24 +147,30 @@ internal static class PbsApi
     private static async Task<Results<Ok<PbsServerView>, ProblemHttpResult>> ChangeAsync(
         string key,
         PbsServerRequest request,
-        PbsConnectionService service,
+        PbsEditor editor,
+        VersionHeaders versions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
     {
-        var saved = await service.SaveAsync(key, request, user.Identity!.Name!, cancellationToken);
-        return saved.Value is { } connection
-            ? TypedResults.Ok((await connection.GetStateAsync(cancellationToken)).ToView())
-            : saved.Error!.ToProblem();
+        var saved = await editor.SaveAsync(key, request, versions.IfMatch, user.Identity!.Name!, cancellationToken);
+        if (saved.Failed)
+        {
+            return saved.Error.ToProblem();
+        }
+
+        versions.SendETag(saved.Value.Version);
+        return TypedResults.Ok((await saved.Value.GetStateAsync(cancellationToken)).ToView());
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(
         string key,
-        PbsConnectionService service,
+        PbsEditor editor,
+        VersionHeaders versions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     ) =>
-        await service.RemoveAsync(key, user.Identity!.Name!, cancellationToken) is { } error
+        await editor.RemoveAsync(key, versions.IfMatch, user.Identity!.Name!, cancellationToken) is { } error
             ? error.ToProblem()
             : TypedResults.NoContent();
 }

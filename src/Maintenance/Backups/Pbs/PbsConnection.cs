@@ -48,6 +48,9 @@ internal sealed class PbsConnection : IDisposable
 
     public PbsConnectionSettings Settings { get; }
 
+    /// <summary>The version of the stored settings; 0 for the demo's server.</summary>
+    public long Version { get; init; }
+
     public string? Token { get; }
 
     public PbsClient? Client { get; }

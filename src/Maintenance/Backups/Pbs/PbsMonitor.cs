@@ -37,9 +37,9 @@ internal sealed class PbsMonitor(PbsRegistry registry, MonitorSettingsStore sett
         }
     }
 
-    protected override async Task TickAsync(CancellationToken cancellationToken)
+    protected override Task TickAsync(CancellationToken cancellationToken)
     {
-        var connections = await registry.ListAsync(cancellationToken);
+        var connections = registry.List();
         Supervisor.ForgetOtherSubjects(Job, connections.Select(connection => connection.Settings.Key));
         foreach (var connection in connections)
         {
@@ -52,6 +52,8 @@ internal sealed class PbsMonitor(PbsRegistry registry, MonitorSettingsStore sett
         {
             _changes.Writer.TryWrite(true);
         }
+
+        return Task.CompletedTask;
     }
 
     protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
@@ -61,12 +63,13 @@ internal sealed class PbsMonitor(PbsRegistry registry, MonitorSettingsStore sett
     )
     {
         var settings = await settingsStore.ReadAsync(cancellationToken);
-        var conditions = (await registry.ListAsync(cancellationToken))
+        var conditions = registry
+            .List()
             .SelectMany(c => new PbsAlertConditions(c.State, active, settings).Evaluate())
             .DistinctBy(condition => condition.Key);
         return [.. conditions];
     }
 
-    protected override async Task<bool> IsMonitoredAsync(Alert alert, CancellationToken cancellationToken) =>
-        (await registry.ListAsync(cancellationToken)).Any(server => alert.Target.Split('/')[1] == server.Settings.Key);
+    protected override Task<bool> IsMonitoredAsync(Alert alert, CancellationToken cancellationToken) =>
+        Task.FromResult(registry.List().Any(server => alert.Target.Split('/')[1] == server.Settings.Key));
 }

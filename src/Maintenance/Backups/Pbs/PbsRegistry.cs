@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Jarvis.Integrations.Notifications;
 using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Demo;
 using Jarvis.Platform.Events;
@@ -12,7 +13,7 @@ namespace Jarvis.Maintenance.Backups;
 /// unavailable.
 /// </summary>
 internal sealed class PbsRegistry(
-    PbsServerStore store,
+    ConnectionStore<PbsConnectionSettings> store,
     DemoSimulator demo,
     TimeProvider time,
     OutboundTransport transport
@@ -34,21 +35,18 @@ internal sealed class PbsRegistry(
 
     public async Task<IReadOnlyList<PbsServerState>> GetAllAsync(CancellationToken cancellationToken)
     {
-        var connections = await ListAsync(cancellationToken);
+        var connections = List();
         return await Task.WhenAll(connections.Select(connection => connection.GetStateAsync(cancellationToken)));
     }
 
     /// <summary>Lists the connections by key. The demo's server is included only once it has been started.</summary>
-    public async Task<IReadOnlyList<PbsConnection>> ListAsync(CancellationToken cancellationToken)
+    public IReadOnlyList<PbsConnection> List()
     {
-        var stored = Volatile.Read(ref _connections) is null ? await store.ListAsync(cancellationToken) : [];
         lock (_lock)
         {
-            _connections ??= stored.ToImmutableSortedDictionary(
-                row => row.Settings.Key,
-                row => Connect(row.Settings, row.Token),
-                StringComparer.Ordinal
-            );
+            _connections ??= store
+                .List()
+                .ToImmutableSortedDictionary(stored => stored.Settings.Key, Connect, StringComparer.Ordinal);
             if (_demoServer is not null && _demoServer != demo.BackupServer)
             {
                 _demoServer = null;
@@ -59,10 +57,11 @@ internal sealed class PbsRegistry(
         }
     }
 
-    /// <summary>Like <see cref="ListAsync"/>, but starts the demo's server. Use it when a user asks for servers.</summary>
+    /// <summary>Like <see cref="List"/>, but starts the demo's server. Use it when a user asks for servers.</summary>
     public async Task<IReadOnlyList<PbsConnection>> ListWithDemoAsync(CancellationToken cancellationToken)
     {
-        var connections = await ListAsync(cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        var connections = List();
         if (demo.BackupServer is not { } server)
         {
             return connections;
@@ -78,31 +77,17 @@ internal sealed class PbsRegistry(
             }
         }
 
-        return await ListAsync(cancellationToken);
+        return List();
     }
 
     public async Task<PbsConnection?> FindAsync(string key, CancellationToken cancellationToken) =>
         (await ListWithDemoAsync(cancellationToken)).FirstOrDefault(connection => connection.Settings.Key == key);
 
-    /// <summary>Stores a connection, replacing the one with the same key.</summary>
-    public async Task<PbsConnection> SaveAsync(
-        PbsConnectionSettings settings,
-        string token,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Starts using a saved connection in place of the one with its key. Null removes that one.</summary>
+    public void Activate(string key, Connection<PbsConnectionSettings>? saved)
     {
-        await ListAsync(cancellationToken);
-        await store.SaveAsync(settings, token, CancellationToken.None);
-        var connection = Connect(settings, token);
-        Replace(settings.Key, connection);
-        return connection;
-    }
-
-    public async Task RemoveAsync(string key, CancellationToken cancellationToken)
-    {
-        await ListAsync(cancellationToken);
-        await store.DeleteAsync(key, CancellationToken.None);
-        Replace(key, null);
+        _ = List();
+        Replace(key, saved is null ? null : Connect(saved));
     }
 
     public void Dispose()
@@ -113,8 +98,11 @@ internal sealed class PbsRegistry(
         }
     }
 
-    private PbsConnection Connect(PbsConnectionSettings settings, string? token) =>
-        new(settings, token, time, transport, () => Changed?.Invoke());
+    private PbsConnection Connect(Connection<PbsConnectionSettings> stored) =>
+        Connect(stored.Settings, stored.FindSecret(PbsConnectionSettings.TokenName), stored.Version);
+
+    private PbsConnection Connect(PbsConnectionSettings settings, string? token, long version = 0) =>
+        new(settings, token, time, transport, () => Changed?.Invoke()) { Version = version };
 
     private void Replace(string key, PbsConnection? connection)
     {

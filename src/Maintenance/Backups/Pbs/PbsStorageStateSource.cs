@@ -25,7 +25,7 @@ internal sealed class PbsStorageStateSource(
     )
     {
         var storages = cluster.Current.View.Storages.Where(storage => storage.Type == "pbs").ToList();
-        var connections = storages.Count == 0 ? [] : await ListConnectionsAsync(cancellationToken);
+        var connections = storages.Count == 0 ? [] : ListConnections();
         if (connections.Count == 0)
         {
             return [];
@@ -73,7 +73,7 @@ internal sealed class PbsStorageStateSource(
         CancellationToken cancellationToken
     )
     {
-        var servers = (await ListConnectionsAsync(cancellationToken)).Select(connection => connection.State).ToList();
+        var servers = ListConnections().Select(connection => connection.State).ToList();
         if (!servers.Exists(server => server.MayBeOffline))
         {
             return [];
@@ -133,11 +133,11 @@ internal sealed class PbsStorageStateSource(
         return outages.GetValueOrDefault(storage.Id, now);
     }
 
-    private async Task<IReadOnlyList<PbsConnection>> ListConnectionsAsync(CancellationToken cancellationToken)
+    private IReadOnlyList<PbsConnection> ListConnections()
     {
         try
         {
-            return await registry.ListAsync(cancellationToken);
+            return registry.List();
         }
         catch (DbException)
         {

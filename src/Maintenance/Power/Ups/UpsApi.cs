@@ -2,8 +2,10 @@ using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
 using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Demo;
+using Jarvis.Safety;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -33,7 +35,7 @@ internal static class UpsApi
             .RequireAuthorization("viewer")
             .ProducesProblem(404)
             .WithSummary("Returns the charge, runtime, load, power and power cuts of a UPS in the last hours.");
-        api.MapGet("/settings", ListConnectionsAsync)
+        api.MapGet("/settings", ListConnections)
             .RequireAuthorization("admin")
             .WithSummary("Lists the connections to NUT servers.");
         api.MapPost("/test", TestAsync)
@@ -79,7 +81,7 @@ internal static class UpsApi
         await source.LoadAsync(cancellationToken);
         if (source.Find(key) is not { } ups)
         {
-            return UpsConnectionService.Unknown(key).ToProblem();
+            return UpsEditor.Unknown(key).ToProblem();
         }
 
         try
@@ -92,10 +94,14 @@ internal static class UpsApi
         }
     }
 
-    private static async Task<Ok<UpsConnectionList>> ListConnectionsAsync(
-        UpsConnectionService service,
-        CancellationToken cancellationToken
-    ) => TypedResults.Ok(new UpsConnectionList(await service.ListAsync(cancellationToken)));
+    private static Ok<UpsConnectionList> ListConnections(ConnectionStore<UpsConnection> store)
+    {
+        var connections = store
+            .List()
+            .Select(connection => connection.Settings with { Version = connection.Version })
+            .OrderBy(connection => connection.Name, StringComparer.OrdinalIgnoreCase);
+        return TypedResults.Ok(new UpsConnectionList([.. connections]));
+    }
 
     private static async Task<Results<Ok<UpsTestResult>, ProblemHttpResult>> TestAsync(
         UpsTestRequest request,
@@ -116,7 +122,9 @@ internal static class UpsApi
 
     private static async Task<Results<Created<UpsStatus>, ProblemHttpResult>> AddAsync(
         UpsRequest request,
-        UpsConnectionService service,
+        UpsEditor editor,
+        UpsRegistry registry,
+        UpsMonitor monitor,
         ClaimsPrincipal user,
         ICallerResolver callers,
         CancellationToken cancellationToken
@@ -127,14 +135,18 @@ internal static class UpsApi
             return SignInRequired.ToProblem();
         }
 
-        var saved = await service.SaveAsync(null, request, caller.User, cancellationToken);
-        return saved.Value is { } status ? TypedResults.Created("/api/ups", status) : saved.Error!.ToProblem();
+        var saved = await editor.SaveAsync(null, request, null, caller.User, cancellationToken);
+        var status = await PollAsync(saved, registry, monitor, cancellationToken);
+        return status.Failed ? status.Error.ToProblem() : TypedResults.Created("/api/ups", status.Value);
     }
 
     private static async Task<Results<Ok<UpsStatus>, ProblemHttpResult>> ChangeAsync(
         string key,
         UpsRequest request,
-        UpsConnectionService service,
+        VersionHeaders versions,
+        UpsEditor editor,
+        UpsRegistry registry,
+        UpsMonitor monitor,
         ClaimsPrincipal user,
         ICallerResolver callers,
         CancellationToken cancellationToken
@@ -145,13 +157,38 @@ internal static class UpsApi
             return SignInRequired.ToProblem();
         }
 
-        var saved = await service.SaveAsync(key, request, caller.User, cancellationToken);
-        return saved.Value is { } status ? TypedResults.Ok(status) : saved.Error!.ToProblem();
+        var saved = await editor.SaveAsync(key, request, versions.IfMatch, caller.User, cancellationToken);
+        if (!saved.Failed)
+        {
+            versions.SendETag(saved.Value.Version);
+        }
+
+        return (await PollAsync(saved, registry, monitor, cancellationToken)).ToHttpResult();
+    }
+
+    /// <summary>Returns the first status of a saved connection.</summary>
+    private static async Task<Result<UpsStatus, ApiError>> PollAsync(
+        Result<Connection<UpsConnection>, ApiError> saved,
+        UpsRegistry registry,
+        UpsMonitor monitor,
+        CancellationToken cancellationToken
+    )
+    {
+        if (saved.Failed)
+        {
+            return saved.Error;
+        }
+
+        await monitor.PollAsync(cancellationToken);
+        var key = saved.Value.Settings.Key;
+        return registry.Find(key) is { } status ? status : UpsEditor.Unknown(key);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(
         string key,
-        UpsConnectionService service,
+        VersionHeaders versions,
+        UpsEditor editor,
+        UpsMonitor monitor,
         ClaimsPrincipal user,
         ICallerResolver callers,
         CancellationToken cancellationToken
@@ -162,8 +199,13 @@ internal static class UpsApi
             return SignInRequired.ToProblem();
         }
 
-        var error = await service.RemoveAsync(key, caller.User, cancellationToken);
-        return error is null ? TypedResults.NoContent() : error.ToProblem();
+        if (await editor.RemoveAsync(key, versions.IfMatch, caller.User, cancellationToken) is { } error)
+        {
+            return error.ToProblem();
+        }
+
+        await monitor.PollAsync(cancellationToken);
+        return TypedResults.NoContent();
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> SetDemoPowerAsync(

@@ -1,3 +1,6 @@
+using System.Text.Json.Serialization;
+using Jarvis.Platform.Connections;
+
 namespace Jarvis.Maintenance.Power;
 
 /// <summary>A UPS on a NUT server, and the nodes that it powers.</summary>
@@ -19,6 +22,15 @@ public sealed record UpsConnection(
 )
 {
     internal const string DemoKey = "demo";
+
+    internal static readonly ConnectionKind<UpsConnection> Kind = new(
+        new("ups", UpsJson.Default.UpsConnection) { Id = ups => ups.Key },
+        "Settings → UPS"
+    );
+
+    /// <summary>The version for <c>If-Match</c>. Set only in responses.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Version { get; init; }
 
     internal bool IsDemo => Key == DemoKey;
 

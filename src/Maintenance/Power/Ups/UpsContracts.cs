@@ -56,5 +56,5 @@ public sealed record PowerCut(DateTimeOffset StartedAt, DateTimeOffset? EndedAt)
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(UpsConnection))]
-[JsonSerializable(typeof(UpsMemory))]
+[JsonSerializable(typeof(StoredUpsMemory))]
 internal sealed partial class UpsJson : JsonSerializerContext;

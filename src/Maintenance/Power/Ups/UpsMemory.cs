@@ -1,3 +1,5 @@
+using Jarvis.Platform.Core;
+
 namespace Jarvis.Maintenance.Power;
 
 /// <summary>The part of a <see cref="UpsTrend"/> that is stored, because a reading after a restart cannot show it.</summary>
@@ -35,4 +37,13 @@ internal sealed record UpsMemory(
             Drain = DrainedFrom is { } charge ? new(charge, charge, null, IsPowerCut: true) : null,
             ShutdownOrderedAt = ShutdownOrderedAt,
         };
+}
+
+/// <summary>The <see cref="UpsMemory"/> of a connection. It is deleted when the connection names another device.</summary>
+internal sealed record StoredUpsMemory(string Key, UpsMemory Memory)
+{
+    public static readonly DocumentKind<StoredUpsMemory> Kind = new("ups-memory", UpsJson.Default.StoredUpsMemory)
+    {
+        Id = stored => stored.Key,
+    };
 }

@@ -3,7 +3,7 @@ using Jarvis.Platform.Core;
 namespace Jarvis.Maintenance.Power;
 
 /// <summary>The UPSes, and the clusters that they power.</summary>
-internal sealed class UpsReferences(UpsRegistry registry, UpsConnectionService connections)
+internal sealed class UpsReferences(UpsRegistry registry, Documents<UpsConnection> connections, UpsEditor editor)
     : IReferenceSource,
         IReferenceLookup
 {
@@ -20,14 +20,8 @@ internal sealed class UpsReferences(UpsRegistry registry, UpsConnectionService c
         from cluster in ReferenceTarget.From(ReferenceKind.Cluster, [ups.Cluster])
         select new Reference(cluster, $"UPS {ups.Name}", "It will be monitored without a cluster.");
 
-    public async Task ReleaseAsync(ReferenceTarget removed)
-    {
-        foreach (var ups in await connections.ListAsync(CancellationToken.None))
-        {
-            if (removed.Kind is ReferenceKind.Cluster && ups.Cluster == removed.Id)
-            {
-                await registry.SaveAsync(ups with { Cluster = null, Nodes = [] }, CancellationToken.None);
-            }
-        }
-    }
+    public Task ReleaseAsync(ReferenceTarget removed) =>
+        removed.Kind is ReferenceKind.Cluster
+            ? editor.UpdateAllAsync(ups => ups.Cluster == removed.Id ? ups with { Cluster = null, Nodes = [] } : ups)
+            : Task.CompletedTask;
 }

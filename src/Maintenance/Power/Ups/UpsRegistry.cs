@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Data.Common;
 using Jarvis.Integrations.Notifications;
 using Jarvis.Monitoring.Problems;
+using Jarvis.Platform.Core;
 using Jarvis.Platform.Demo;
 using Jarvis.Platform.Events;
 using Jarvis.Platform.Search;
@@ -16,11 +17,12 @@ internal sealed record MonitoredUps(UpsConnection Connection, UpsStatus Status, 
 }
 
 /// <summary>Holds the connections and their status. It loads the stored connections on first use.</summary>
-internal sealed class UpsRegistry(UpsStore store, DemoSimulator demo, TimeProvider time)
-    : IUpsStatusSource,
-        IIntegrationStatus,
-        ISimulatedSource,
-        IDisposable
+internal sealed class UpsRegistry(
+    Documents<UpsConnection> connections,
+    Documents<StoredUpsMemory> memories,
+    DemoSimulator demo,
+    TimeProvider time
+) : IUpsStatusSource, IIntegrationStatus, ISimulatedSource
 {
     private static readonly UpsConnection DemoConnection = new(
         UpsConnection.DemoKey,
@@ -33,9 +35,6 @@ internal sealed class UpsRegistry(UpsStore store, DemoSimulator demo, TimeProvid
     );
 
     private readonly Lock _lock = new();
-
-    /// <summary>Keeps a poll from storing a connection that is being changed or removed.</summary>
-    private readonly SemaphoreSlim _storeLock = new(1, 1);
     private volatile ImmutableDictionary<string, MonitoredUps> _entries = ImmutableDictionary<
         string,
         MonitoredUps
@@ -54,8 +53,6 @@ internal sealed class UpsRegistry(UpsStore store, DemoSimulator demo, TimeProvid
 
     public IReadOnlyList<UpsStatus> All => [.. Entries.Select(entry => entry.Status)];
 
-    public void Dispose() => _storeLock.Dispose();
-
     public UpsStatus? Find(string key) => _entries.GetValueOrDefault(key)?.Status;
 
     public bool IsSimulated(NewEvent source) =>
@@ -64,15 +61,16 @@ internal sealed class UpsRegistry(UpsStore store, DemoSimulator demo, TimeProvid
     /// <summary>Also adds or removes the demo's UPS.</summary>
     public async Task LoadAsync(CancellationToken cancellationToken)
     {
-        var stored = _isLoaded ? [] : await store.ListAsync(cancellationToken);
-        lock (_lock)
+        if (!_isLoaded)
         {
-            if (!_isLoaded)
+            var stored = await connections.ListAsync(cancellationToken);
+            var entries = stored.ToImmutableDictionary(
+                ups => ups.Key,
+                ups => CreateEntry(ups, memories.FindCached(ups.Key)?.Memory ?? UpsMemory.Empty)
+            );
+            lock (_lock)
             {
-                _entries = stored.ToImmutableDictionary(
-                    ups => ups.Connection.Key,
-                    ups => CreateEntry(ups.Connection, ups.Memory)
-                );
+                _entries = _isLoaded ? _entries : entries;
                 _isLoaded = true;
             }
         }
@@ -82,66 +80,49 @@ internal sealed class UpsRegistry(UpsStore store, DemoSimulator demo, TimeProvid
         );
     }
 
-    /// <summary>Adds or replaces a connection. A UPS whose address is unchanged keeps its status.</summary>
-    public async Task SaveAsync(UpsConnection connection, CancellationToken cancellationToken)
+    /// <summary>Starts using a saved connection, or with null stops. A UPS whose address is unchanged keeps its status.</summary>
+    public async Task ActivateAsync(string key, UpsConnection? connection)
     {
-        await LoadAsync(cancellationToken);
-        await WriteAsync(async () =>
-        {
-            var previous = _entries.GetValueOrDefault(connection.Key);
-            var isSameDevice = previous?.Connection.IsSameDevice(connection) is true;
-            await store.SaveAsync(
-                connection,
-                isSameDevice ? previous!.Stored : UpsMemory.Empty,
-                CancellationToken.None
-            );
-            Update(connection.Key, entry =>
-                entry is not null && isSameDevice
-                    ? entry with
-                    {
-                        Connection = connection,
-                        Status = UpsStatusFactory.Describe(entry.Status, connection),
-                    }
-                    : CreateEntry(connection, UpsMemory.Empty)
-            );
-        });
-    }
-
-    public async Task RemoveAsync(string key, CancellationToken cancellationToken)
-    {
-        await LoadAsync(cancellationToken);
-        await WriteAsync(async () =>
-        {
-            await store.DeleteAsync(key, CancellationToken.None);
-            Update(key, _ => null);
-        });
+        await LoadAsync(CancellationToken.None);
+        Update(key, entry => connection is null ? null : Reconnect(entry, connection));
     }
 
     /// <summary>Stores what the polls have shown, if it has changed. A failed write is repeated after the next poll.</summary>
-    public Task SaveMemoryAsync(string key) =>
-        WriteAsync(async () =>
+    public async Task SaveMemoryAsync(string key)
+    {
+        if (_entries.GetValueOrDefault(key) is not { Connection.IsDemo: false } polled)
         {
-            if (_entries.GetValueOrDefault(key) is not { Connection.IsDemo: false } polled)
-            {
-                return;
-            }
+            return;
+        }
 
-            var memory = UpsMemory.From(polled.Status.Trend);
-            if (memory == polled.Stored)
-            {
-                return;
-            }
+        var memory = UpsMemory.From(polled.Status.Trend);
+        if (memory == polled.Stored)
+        {
+            return;
+        }
 
-            try
-            {
-                await store.SaveAsync(polled.Connection, memory, CancellationToken.None);
-                Update(key, entry => entry is null ? null : entry with { Stored = memory });
-            }
-            catch (DbException)
-            {
-                // The database reports its own outage, and the power plan must go on without it.
-            }
-        });
+        try
+        {
+            await memories.Db.WriteAsync(
+                database =>
+                {
+                    // The connection may have been changed or removed since the poll.
+                    if (connections.Find(database, key)?.IsSameDevice(polled.Connection) is true)
+                    {
+                        memories.Save(database, new(key, memory));
+                    }
+                },
+                CancellationToken.None
+            );
+            Update(key, entry =>
+                entry?.Connection.IsSameDevice(polled.Connection) is true ? entry with { Stored = memory } : entry
+            );
+        }
+        catch (DbException)
+        {
+            // The database reports its own outage, and the power plan must go on without it.
+        }
+    }
 
     /// <summary>Stores the result of a poll. Returns false if the connection was changed or removed in the meantime.</summary>
     public bool TryRecord(MonitoredUps polled, UpsStatus status)
@@ -156,18 +137,14 @@ internal sealed class UpsRegistry(UpsStore store, DemoSimulator demo, TimeProvid
             Stored = memory,
         };
 
-    private async Task WriteAsync(Func<Task> write)
-    {
-        await _storeLock.WaitAsync();
-        try
-        {
-            await write();
-        }
-        finally
-        {
-            _storeLock.Release();
-        }
-    }
+    private MonitoredUps Reconnect(MonitoredUps? entry, UpsConnection connection) =>
+        entry?.Connection.IsSameDevice(connection) is true
+            ? entry with
+            {
+                Connection = connection,
+                Status = UpsStatusFactory.Describe(entry.Status, connection),
+            }
+            : CreateEntry(connection, UpsMemory.Empty);
 
     private bool Update(string key, Func<MonitoredUps?, MonitoredUps?> change)
     {

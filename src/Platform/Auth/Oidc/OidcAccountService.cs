@@ -1,3 +1,4 @@
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Events;
 using AccessScope = Jarvis.Safety.AccessScope;
 
@@ -5,7 +6,8 @@ namespace Jarvis.Platform.Auth;
 
 /// <summary>Creates linked accounts and keeps their role and scope in line with the group mappings.</summary>
 internal sealed class OidcAccountService(
-    OidcStore store,
+    ConnectionStore<OidcSettings> providers,
+    OidcLinkStore links,
     UserService users,
     AccountDataCleaner cleaner,
     SessionService sessions,
@@ -16,13 +18,13 @@ internal sealed class OidcAccountService(
 {
     private const string Actor = "oidc";
 
-    // Keeps a sign-in from applying mappings that an administrator is replacing.
+    // A sign-in with the previous mappings ends before the new ones are applied.
     private readonly SemaphoreSlim _lock = new(1, 1);
 
-    public Task<ActiveSession> SignInAsync(OidcProvider provider, OidcIdentity identity, SignInClient client) =>
+    public Task<ActiveSession> SignInAsync(Connection<OidcSettings> provider, OidcIdentity identity, SignInClient client) =>
         RunLockedAsync(async () =>
         {
-            await RequireCurrentAsync(provider);
+            RequireCurrent(provider);
             var settings = provider.Settings;
             var mapping = settings.FindMapping(identity.Groups);
             var name = await SynchronizeAsync(identity, mapping);
@@ -62,26 +64,25 @@ internal sealed class OidcAccountService(
         });
 
     /// <summary>Applies the user's current groups. Returns the linked account's name, or null if there is none.</summary>
-    public Task<string?> RefreshAsync(OidcProvider provider, OidcIdentity identity) =>
+    public Task<string?> RefreshAsync(Connection<OidcSettings> provider, OidcIdentity identity) =>
         RunLockedAsync(async () =>
         {
-            await RequireCurrentAsync(provider);
+            RequireCurrent(provider);
             var mapping = provider.Settings.FindMapping(identity.Groups);
             var name = await SynchronizeAsync(identity, mapping);
             return mapping is null ? throw NoAccess() : name;
         });
 
-    /// <summary>Saves or removes the provider, and applies the mappings to all linked accounts.</summary>
-    public async Task SetProviderAsync(OidcProvider? provider)
+    /// <summary>Applies the mappings of the saved provider, or null for a removed one, to all linked accounts.</summary>
+    public async Task ApplyMappingsAsync(OidcSettings? settings)
     {
         await _lock.WaitAsync(CancellationToken.None);
         try
         {
-            await store.SetProviderAsync(provider, CancellationToken.None);
-            foreach (var link in await store.ListLinksAsync(CancellationToken.None))
+            foreach (var link in await links.ListAsync(CancellationToken.None))
             {
                 var mapping =
-                    provider?.Settings is { Enabled: true } settings && settings.Issuer == link.Issuer
+                    settings is { Enabled: true } && settings.Issuer == link.Issuer
                         ? settings.FindMapping(link.Groups)
                         : null;
                 await TryApplyAsync(link.UserName, mapping);
@@ -101,9 +102,9 @@ internal sealed class OidcAccountService(
             "None of your groups has access to Jarvis. Ask an administrator to add you to a mapped group."
         );
 
-    private async Task RequireCurrentAsync(OidcProvider provider)
+    private void RequireCurrent(Connection<OidcSettings> provider)
     {
-        if ((await store.GetProviderAsync(CancellationToken.None))?.Revision != provider.Revision)
+        if (providers.Find()?.Version != provider.Version)
         {
             throw OidcException.Refused("OIDC_STATE", "The single sign-on settings have changed. Try again.");
         }
@@ -111,7 +112,7 @@ internal sealed class OidcAccountService(
 
     private async Task<string?> SynchronizeAsync(OidcIdentity identity, OidcGroupMapping? mapping)
     {
-        var name = await store.UpdateGroupsAsync(identity, CancellationToken.None);
+        var name = await links.UpdateGroupsAsync(identity, CancellationToken.None);
         if (name is not null && !await TryApplyAsync(name, mapping))
         {
             throw OidcException.Refused(
@@ -147,7 +148,7 @@ internal sealed class OidcAccountService(
         var names = OidcAccountNames
             .GetCandidates(identity.UserName)
             .Where(candidate => candidate != adminFile.User && candidate != Actor);
-        var name = await store.AddAccountAsync(identity, mapping, names, time.GetUtcNow(), CancellationToken.None)
+        var name = await links.AddAccountAsync(identity, mapping, names, time.GetUtcNow(), CancellationToken.None)
             ?? throw OidcException.Refused(
                 "OIDC_ACCOUNT",
                 "No account name is free. Change your name at the provider."

@@ -26,7 +26,7 @@ internal static partial class OidcErrorFilter
             return ApiError
                 .Unavailable(
                     "OIDC_SECRET",
-                    "The client secret cannot be read or stored. See the server log, then enter the secret again in Settings."
+                    "The client secret cannot be read. See the server log, then enter the secret again in Settings."
                 )
                 .ToProblem();
         }

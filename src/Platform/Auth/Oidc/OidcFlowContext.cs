@@ -1,3 +1,5 @@
+using Jarvis.Platform.Connections;
+
 namespace Jarvis.Platform.Auth;
 
 internal enum OidcPurpose
@@ -25,7 +27,7 @@ internal sealed record OidcFlowContext(OidcPurpose Purpose, string Owner, string
             ? origin + RedirectPath
             : $"{request.Scheme}://{request.Host}{RedirectPath}";
 
-    public string GetBinding(OidcProvider provider) => $"{Purpose} {provider.Revision:N} {RedirectUri} {Owner}";
+    public string GetBinding(Connection<OidcSettings> provider) => $"{Purpose} {provider.Version} {RedirectUri} {Owner}";
 
     public override string ToString() => Purpose.ToString();
 }

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Platform.Core;
+using Jarvis.Platform.Connections;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
 namespace Jarvis.Platform.Auth;
@@ -9,7 +9,6 @@ internal sealed class OidcFlowService(
     OidcClient client,
     OidcStateService states,
     IdTokenValidator validator,
-    SecretProtector protector,
     TimeProvider time
 )
 {
@@ -17,7 +16,7 @@ internal sealed class OidcFlowService(
     private const string UserNameClaim = "preferred_username";
 
     public async Task<OidcAuthorization> StartAsync(
-        OidcProvider provider,
+        Connection<OidcSettings> provider,
         OidcFlowContext context,
         CancellationToken cancellationToken
     )
@@ -49,7 +48,7 @@ internal sealed class OidcFlowService(
 
     /// <summary>Returns the user, and whether the user entered credentials after the flow had started.</summary>
     public async Task<(OidcIdentity Identity, bool IsFresh)> CompleteAsync(
-        OidcProvider provider,
+        Connection<OidcSettings> provider,
         OidcFlowContext context,
         OidcCallbackRequest callback,
         CancellationToken cancellationToken
@@ -71,9 +70,7 @@ internal sealed class OidcFlowService(
             throw OidcException.Refused("OIDC_REFUSED", $"{settings.Name} refused the sign-in ({error}).");
         }
 
-        var secret = provider.ProtectedSecret is { } stored
-            ? protector.Unprotect(OidcProvider.SecretPurpose, stored)
-            : null;
+        var secret = provider.GetSecret(OidcSettings.SecretName);
         var configuration = await client.DiscoverAsync(settings, cancellationToken);
         var tokens = await client.RedeemCodeAsync(
             configuration,

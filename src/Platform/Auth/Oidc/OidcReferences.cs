@@ -3,12 +3,12 @@ using Jarvis.Platform.Core;
 namespace Jarvis.Platform.Auth;
 
 /// <summary>The scopes of the group mappings. They stay, because without one a later, wider mapping could apply.</summary>
-internal sealed class OidcReferences(OidcStore store) : IReferenceSource<OidcSettingsRequest>
+internal sealed class OidcReferences(Documents<OidcSettings> providers) : IReferenceSource<OidcSettingsRequest>
 {
     private const string Effect = "It is kept, and would give access to a later cluster with this ID.";
 
     public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken) =>
-        from mapping in (await store.GetProviderAsync(cancellationToken))?.Settings.Mappings ?? []
+        from mapping in (await providers.FindAsync("", cancellationToken))?.Mappings ?? []
         from target in ReferenceTarget.From(mapping.Scope)
         select new Reference(target, $"Single sign-on group {mapping.Group}", Effect)
         {

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 using AccessScope = Jarvis.Safety.AccessScope;
 
@@ -8,6 +9,7 @@ namespace Jarvis.Platform.Auth;
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record OidcSettings
 {
+    internal const string SecretName = "client-secret";
     internal const string SecretBasic = "client_secret_basic";
     internal const string SecretPost = "client_secret_post";
 
@@ -18,6 +20,18 @@ public sealed record OidcSettings
 
     [Limit("Longest session that you can set for single sign-on")]
     internal const int MaxSessionHours = 720;
+
+    internal static readonly ConnectionKind<OidcSettings> Kind = new(
+        new("oidc-provider", OidcJson.Default.OidcSettings)
+        {
+            Validate = settings => settings.GetError() is { } error ? ApiError.BadRequest("OIDC_SETTINGS", error) : null,
+        },
+        "Settings → Single sign-on"
+    )
+    {
+        // The whole URL counts, because one server can host the issuers of several tenants.
+        Secrets = settings => [new(SecretName, "the client secret for single sign-on", settings.Issuer)],
+    };
 
     /// <summary>Whether users can sign in. A disabled provider can still be tested.</summary>
     public required bool Enabled { get; init; }

@@ -1,5 +1,5 @@
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
-using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -18,7 +18,7 @@ internal static class OidcSettingsApi
             .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
             .AddEndpointFilter(OidcErrorFilter.InvokeAsync)
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
-        oidc.MapGet("", GetAsync).WithSummary("Returns the single sign-on settings.");
+        oidc.MapGet("", Get).WithSummary("Returns the single sign-on settings.");
         oidc.MapPut("", SaveAsync)
             .RequireRecentSignIn()
             .CheckReferences<OidcReferences, OidcSettingsRequest>()
@@ -42,77 +42,64 @@ internal static class OidcSettingsApi
             .WithSummary("Returns the user, groups and role of a test sign-in.");
     }
 
-    private static async Task<Ok<OidcSettingsView>> GetAsync(
-        OidcStore store,
-        SecretProtector protector,
-        HttpContext context,
-        CancellationToken cancellationToken
-    ) => TypedResults.Ok(ToView(await store.GetProviderAsync(cancellationToken), protector, context));
+    private static Ok<OidcSettingsView> Get(ConnectionStore<OidcSettings> store, VersionHeaders versions, HttpContext context)
+    {
+        var provider = store.Find();
+        versions.SendETag(provider?.Version ?? 0);
+        return TypedResults.Ok(ToView(provider, context));
+    }
 
-    private static async Task<Ok<OidcSettingsView>> SaveAsync(
+    private static async Task<Results<Ok<OidcSettingsView>, ProblemHttpResult>> SaveAsync(
         OidcSettingsRequest request,
         IScopeMatcher scopes,
         CurrentUser user,
-        OidcStore store,
-        OidcAccountService accounts,
-        SecretProtector protector,
-        EventLog events,
+        OidcEditor editor,
+        VersionHeaders versions,
         HttpContext context,
         CancellationToken cancellationToken
     )
     {
-        var secret = await ValidateAndResolveSecretAsync(request, store, protector, cancellationToken);
-        var settings = request.Settings;
-        var protectedSecret = secret is null ? null : protector.Protect(OidcProvider.SecretPurpose, secret);
-        var provider = new OidcProvider(settings, protectedSecret, Guid.NewGuid());
-        await accounts.SetProviderAsync(provider);
-        events.PostUserEvent(
-            "oidc.changed",
-            Severity.Warning,
-            user.Name,
-            $"{user.Name} saved the single sign-on settings ({settings.Issuer}, {(settings.Enabled ? "enabled" : "disabled")})"
-        );
-        var warnings = settings
-            .Mappings.SelectMany(m => (scopes.FindWarnings(m.Scope) ?? []).Select(text => $"Group {m.Group}: {text}"))
+        var saved = await editor.SaveAsync("", ToForm(request, context), versions.IfMatch, user.Name, cancellationToken);
+        if (saved.Failed)
+        {
+            return saved.Error.ToProblem();
+        }
+
+        var provider = saved.Value;
+        var warnings = provider
+            .Settings.Mappings.SelectMany(m =>
+                (scopes.FindWarnings(m.Scope) ?? []).Select(text => $"Group {m.Group}: {text}")
+            )
             .ToList();
-        return TypedResults.Ok(
-            ToView(provider, protector, context) with
-            {
-                Warnings = warnings.Count == 0 ? null : warnings,
-            }
-        );
+        versions.SendETag(provider.Version);
+        return TypedResults.Ok(ToView(provider, context) with { Warnings = warnings.Count == 0 ? null : warnings });
     }
 
-    private static async Task<NoContent> RemoveAsync(CurrentUser user, OidcAccountService accounts, EventLog events)
-    {
-        await accounts.SetProviderAsync(null);
-        events.PostUserEvent("oidc.changed", Severity.Warning, user.Name, $"{user.Name} removed single sign-on");
-        return TypedResults.NoContent();
-    }
+    private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(
+        CurrentUser user,
+        OidcEditor editor,
+        VersionHeaders versions
+    ) =>
+        await editor.RemoveAsync("", versions.IfMatch, user.Name, CancellationToken.None) is { } error
+            ? error.ToProblem()
+            : TypedResults.NoContent();
 
-    private static async Task<Ok<OidcConnectionTest>> TestConnectionAsync(
+    private static async Task<Results<Ok<OidcConnectionTest>, ProblemHttpResult>> TestConnectionAsync(
         OidcSettingsRequest request,
-        OidcStore store,
-        OidcClient client,
-        SecretProtector protector,
+        OidcEditor editor,
         HttpContext context,
         CancellationToken cancellationToken
-    )
-    {
-        var secret = await ValidateAndResolveSecretAsync(request, store, protector, cancellationToken);
-        var redirectUri = OidcFlowContext.GetRedirectUri(context.Request);
-        return TypedResults.Ok(await client.TestAsync(request.Settings, secret, redirectUri, cancellationToken));
-    }
+    ) => (await editor.TestFormAsync("", ToForm(request, context), cancellationToken)).ToHttpResult();
 
     private static async Task<Ok<OidcAuthorization>> StartTestAsync(
         CurrentUser user,
-        OidcStore store,
+        ConnectionStore<OidcSettings> store,
         OidcFlowService flows,
         HttpContext context,
         CancellationToken cancellationToken
     )
     {
-        var provider = await GetProviderAsync(store, cancellationToken);
+        var provider = GetProvider(store);
         var flowContext = OidcFlowContext.ForSession(OidcPurpose.Test, user, context.Request);
         return TypedResults.Ok(await flows.StartAsync(provider, flowContext, cancellationToken));
     }
@@ -120,13 +107,13 @@ internal static class OidcSettingsApi
     private static async Task<Ok<OidcSignInTest>> CompleteTestAsync(
         OidcCallbackRequest request,
         CurrentUser user,
-        OidcStore store,
+        ConnectionStore<OidcSettings> store,
         OidcFlowService flows,
         HttpContext context,
         CancellationToken cancellationToken
     )
     {
-        var provider = await GetProviderAsync(store, cancellationToken);
+        var provider = GetProvider(store);
         var flowContext = OidcFlowContext.ForSession(OidcPurpose.Test, user, context.Request);
         var (identity, isFresh) = await flows.CompleteAsync(provider, flowContext, request, cancellationToken);
         var mapping = provider.Settings.FindMapping(identity.Groups);
@@ -138,47 +125,17 @@ internal static class OidcSettingsApi
         );
     }
 
-    private static async Task<string?> ValidateAndResolveSecretAsync(
-        OidcSettingsRequest request,
-        OidcStore store,
-        SecretProtector protector,
-        CancellationToken cancellationToken
-    )
-    {
-        if (request.Settings.GetError() is { } error)
-        {
-            throw new OidcException(ApiError.BadRequest("OIDC_SETTINGS", error));
-        }
-
-        if (request.ClientSecret is not null)
-        {
-            return PastedText.Trim(request.ClientSecret) is { Length: > 0 } entered ? entered : null;
-        }
-
-        if (await store.GetProviderAsync(cancellationToken) is not { ProtectedSecret: { } stored } provider)
-        {
-            return null;
-        }
-
-        // Otherwise the stored secret could be sent to any address.
-        if (provider.Settings.Issuer != request.Settings.Issuer)
-        {
-            throw new OidcException(
-                ApiError.BadRequest("OIDC_SETTINGS", "The issuer URL has changed. Enter the client secret again.")
-            );
-        }
-
-        return protector.Unprotect(OidcProvider.SecretPurpose, stored);
-    }
-
-    private static async Task<OidcProvider> GetProviderAsync(OidcStore store, CancellationToken cancellationToken) =>
-        await store.GetProviderAsync(cancellationToken)
+    private static Connection<OidcSettings> GetProvider(ConnectionStore<OidcSettings> store) =>
+        store.Find()
         ?? throw new OidcException(ApiError.Conflict("OIDC_DISABLED", "Save the single sign-on settings first."));
 
-    private static OidcSettingsView ToView(OidcProvider? provider, SecretProtector protector, HttpContext context) =>
+    private static OidcForm ToForm(OidcSettingsRequest request, HttpContext context) =>
+        new(request, OidcFlowContext.GetRedirectUri(context.Request));
+
+    private static OidcSettingsView ToView(Connection<OidcSettings>? provider, HttpContext context) =>
         new(
             provider?.Settings,
-            provider?.ProtectedSecret is { } secret && !protector.IsLost(secret),
+            provider?.FindSecret(OidcSettings.SecretName) is not null,
             OidcFlowContext.GetRedirectUri(context.Request)
         );
 }

@@ -1,3 +1,4 @@
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Platform.Auth;
@@ -14,7 +15,9 @@ internal static class OidcSetup
     public static void AddOidc(this IServiceCollection services)
     {
         services
-            .AddSingleton<OidcStore>()
+            .AddConnections(OidcSettings.Kind)
+            .AddSingleton<OidcEditor>()
+            .AddSingleton<OidcLinkStore>()
             .AddSingleton<OidcClient>()
             .AddSingleton<OidcStateService>()
             .AddSingleton<IdTokenValidator>()

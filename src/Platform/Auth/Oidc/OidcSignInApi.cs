@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Jarvis.Platform.Connections;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -19,7 +20,7 @@ internal static class OidcSignInApi
             .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
             .AddEndpointFilter(OidcErrorFilter.InvokeAsync)
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
-        oidc.MapGet("", GetStatusAsync).AllowAnonymous().WithSummary("Returns the single sign-on provider's name.");
+        oidc.MapGet("", GetStatus).AllowAnonymous().WithSummary("Returns the single sign-on provider's name.");
         oidc.MapPost("/start", StartAsync)
             .AllowAnonymous()
             .ProducesProblem(409)
@@ -46,25 +47,21 @@ internal static class OidcSignInApi
             .WithSummary("Returns a single-use proof to send in place of the password.");
     }
 
-    private static async Task<Ok<OidcStatus>> GetStatusAsync(
-        OidcStore store,
-        AccountStore accounts,
-        CancellationToken cancellationToken
-    )
+    private static Ok<OidcStatus> GetStatus(ConnectionStore<OidcSettings> store, AccountStore accounts)
     {
-        var provider = accounts.DatabaseError is null ? await store.GetProviderAsync(cancellationToken) : null;
+        var provider = accounts.DatabaseError is null ? store.Find() : null;
         return TypedResults.Ok(new OidcStatus(provider is { Settings.Enabled: true } ? provider.Settings.Name : null));
     }
 
     private static async Task<Ok<OidcAuthorization>> StartAsync(
-        OidcStore store,
+        ConnectionStore<OidcSettings> store,
         OidcFlowService flows,
         AuthCookies cookies,
         HttpContext context,
         CancellationToken cancellationToken
     )
     {
-        var provider = await GetEnabledProviderAsync(store, cancellationToken);
+        var provider = GetEnabledProvider(store);
         // Reusing the cookie keeps a sign-in in another tab valid.
         var browserId = ReadBrowserId(context, cookies) ?? RandomNumberGenerator.GetHexString(CookieLength);
         var authorization = await flows.StartAsync(provider, ForBrowser(browserId, context), cancellationToken);
@@ -74,7 +71,7 @@ internal static class OidcSignInApi
 
     private static async Task<Ok<SignInResponse>> CompleteAsync(
         OidcCallbackRequest request,
-        OidcStore store,
+        ConnectionStore<OidcSettings> store,
         OidcFlowService flows,
         OidcAccountService accounts,
         SessionService sessions,
@@ -83,7 +80,7 @@ internal static class OidcSignInApi
         CancellationToken cancellationToken
     )
     {
-        var provider = await GetEnabledProviderAsync(store, cancellationToken);
+        var provider = GetEnabledProvider(store);
         // No flow is started with an empty ID, so a request without the cookie fails the state check.
         var flowContext = ForBrowser(ReadBrowserId(context, cookies) ?? "", context);
         var (identity, _) = await flows.CompleteAsync(provider, flowContext, request, cancellationToken);
@@ -94,13 +91,13 @@ internal static class OidcSignInApi
 
     private static async Task<Ok<OidcAuthorization>> StartConfirmationAsync(
         CurrentUser user,
-        OidcStore store,
+        ConnectionStore<OidcSettings> store,
         OidcFlowService flows,
         HttpContext context,
         CancellationToken cancellationToken
     )
     {
-        var provider = await GetEnabledProviderAsync(store, cancellationToken);
+        var provider = GetEnabledProvider(store);
         var flowContext = OidcFlowContext.ForSession(OidcPurpose.Confirm, user, context.Request);
         return TypedResults.Ok(await flows.StartAsync(provider, flowContext, cancellationToken));
     }
@@ -108,7 +105,7 @@ internal static class OidcSignInApi
     private static async Task<Ok<OidcConfirmation>> CompleteConfirmationAsync(
         OidcCallbackRequest request,
         CurrentUser user,
-        OidcStore store,
+        ConnectionStore<OidcSettings> store,
         OidcFlowService flows,
         OidcAccountService accounts,
         ReauthenticationProofs proofs,
@@ -117,7 +114,7 @@ internal static class OidcSignInApi
         CancellationToken cancellationToken
     )
     {
-        var provider = await GetEnabledProviderAsync(store, cancellationToken);
+        var provider = GetEnabledProvider(store);
         var flowContext = OidcFlowContext.ForSession(OidcPurpose.Confirm, user, context.Request);
         var (identity, isFresh) = await flows.CompleteAsync(provider, flowContext, request, cancellationToken);
         if (await accounts.RefreshAsync(provider, identity) != user.Name)
@@ -143,11 +140,8 @@ internal static class OidcSignInApi
         return TypedResults.Ok(new OidcConfirmation(proofs.Create(user.Session)));
     }
 
-    private static async Task<OidcProvider> GetEnabledProviderAsync(
-        OidcStore store,
-        CancellationToken cancellationToken
-    ) =>
-        await store.GetProviderAsync(cancellationToken) is { Settings.Enabled: true } provider
+    private static Connection<OidcSettings> GetEnabledProvider(ConnectionStore<OidcSettings> store) =>
+        store.Find() is { Settings.Enabled: true } provider
             ? provider
             : throw new OidcException(ApiError.Conflict("OIDC_DISABLED", "Single sign-on is not enabled."));
 

@@ -49,12 +49,13 @@ internal static class ExternalAddress
         return null;
     }
 
-    /// <summary>
-    /// Whether the scheme, host and port are the same. Only then may a stored secret be kept for a changed address.
-    /// Otherwise a user who can change the address could have the secret sent to their own server.
-    /// </summary>
+    /// <summary>Returns the scheme, host and port.</summary>
+    public static string GetOrigin(Uri address) =>
+        address.IsAbsoluteUri ? address.GetLeftPart(UriPartial.Authority) : address.OriginalString;
+
+    /// <summary>Whether the scheme, host and port are the same.</summary>
     public static bool HasSameOrigin(Uri? previous, Uri current) =>
-        previous?.GetLeftPart(UriPartial.Authority) == current.GetLeftPart(UriPartial.Authority);
+        previous is not null && GetOrigin(previous) == GetOrigin(current);
 
     /// <summary>
     /// Whether the host is this machine or on a private network. Only such hosts may receive a password unencrypted.

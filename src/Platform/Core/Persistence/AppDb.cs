@@ -14,7 +14,8 @@ public sealed partial class AppDb(
     TimeProvider time,
     ILogger<AppDb> log,
     StorageGuard? guard = null,
-    Action<SqliteConnection>? beforeMigration = null
+    Action<SqliteConnection>? beforeMigration = null,
+    SecretConversion? secretConversion = null
 ) : IHostedLifecycleService, IDisposable
 {
     internal const string Name = "jarvis.db";
@@ -27,7 +28,8 @@ public sealed partial class AppDb(
         Migrate = connection =>
         {
             beforeMigration?.Invoke(connection);
-            AppDbMigrator.Migrate(connection, AppDbMigrator.Migrations, time);
+            AppDbMigrator.Migrate(connection, AppDbMigrator.Migrations, time, secretConversion);
+            secretConversion?.DeleteConvertedFiles(connection, folder);
         },
     };
     private readonly SemaphoreSlim _writeLock = new(1, 1);

@@ -28,13 +28,20 @@ internal static class AppDbMigrator
 
     /// <summary>Applies all pending migrations in one transaction.</summary>
     /// <exception cref="SchemaTooNewException">A newer release has migrated the database.</exception>
-    public static void Migrate(SqliteConnection connection, IReadOnlyList<AppDbMigration> migrations, TimeProvider time)
+    public static void Migrate(
+        SqliteConnection connection,
+        IReadOnlyList<AppDbMigration> migrations,
+        TimeProvider time,
+        SecretConversion? secretConversion = null
+    )
     {
         var pending = GetPending(connection, migrations);
         if (pending.Count == 0)
         {
             return;
         }
+
+        SecretConversion.AddFunctions(connection, secretConversion);
 
         // A table rebuild drops the old table, which must not cascade. The pragma has no effect inside a transaction.
         connection.Run("PRAGMA foreign_keys = OFF");

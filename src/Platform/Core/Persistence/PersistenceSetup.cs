@@ -20,6 +20,13 @@ public static class PersistenceSetup
         builder.Services.AddSingleton(_ => SecretsSetup.CreateProtector(builder.Configuration));
         builder.Services.AddSingleton(_ => SecretsSetup.GetConfiguredFiles(builder.Configuration));
         builder.Services.AddSingleton<SecretMigration>();
+        builder.Services.AddSingleton(services => new SecretConversion(
+            services.GetRequiredService<SecretProtector>(),
+            services.GetRequiredService<ILogger<SecretConversion>>()
+        )
+        {
+            ConfiguredFiles = services.GetRequiredService<ConfiguredFiles>(),
+        });
         foreach (var schema in AppDbMigrator.Versions)
         {
             builder.Services.AddSingleton(new SchemaTarget(AppDb.Name, schema.Owner, schema.Steps.Count));

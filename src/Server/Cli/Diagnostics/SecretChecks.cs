@@ -1,11 +1,17 @@
+using System.Data.Common;
 using Jarvis.Platform.Core;
 
 namespace Jarvis.Server.Cli;
 
-/// <summary>Checks that every stored secret file is encrypted and can be decrypted, and where the key is.</summary>
+/// <summary>Checks that every stored secret is encrypted and can be decrypted, and where the key is.</summary>
 internal static class SecretChecks
 {
     private const UnixFileMode OtherAccess = UnixFileMode.OtherRead | UnixFileMode.OtherWrite;
+    private static readonly CheckResult DatabaseNotChecked = new(
+        CheckStatus.Warn,
+        $"Secrets: those in {AppDb.Name} were not checked, because it cannot be read",
+        "see docs/guide/data.md"
+    );
 
     public static IEnumerable<CheckResult> Run(IConfiguration configuration, DataFolder data, bool running)
     {
@@ -16,11 +22,17 @@ internal static class SecretChecks
         }
 
         var encrypted = SecretFileScanner.Scan(data.Path).FindAll(file => file.IsEncrypted);
-        var unreadable = encrypted.Select(file => CheckReadable(protector, file)).OfType<CheckResult>().ToList();
+        var rows = ReadRows(data);
+        var unreadable = encrypted
+            .Select(file => CheckReadable(() => protector.ReadFile(file.Path)))
+            .Concat(rows?.Select(row => CheckRow(protector, row)) ?? [DatabaseNotChecked])
+            .OfType<CheckResult>()
+            .ToList();
         List<CheckResult?> results = [.. unreadable, CheckPlainText(configuration, data)];
         if (protector.LoadKeyring() is { } keyring)
         {
-            var success = unreadable.Count == 0 ? DescribeEncryption(encrypted.Count, keyring.ExternalKeyId) : null;
+            var count = encrypted.Count + (rows?.Count ?? 0);
+            var success = unreadable.Count == 0 ? DescribeEncryption(count, keyring.ExternalKeyId) : null;
             results.Add(CheckKeyInUse(protector) ?? success);
             results.Add(CheckKeyFileMode(protector));
             results.Add(keyring.ExternalKeyId is null ? null : CheckUpgradeBackups(data));
@@ -67,12 +79,12 @@ internal static class SecretChecks
             )
             : null;
 
-    private static CheckResult DescribeEncryption(int fileCount, string? externalKeyId)
+    private static CheckResult DescribeEncryption(int count, string? externalKeyId)
     {
         var location = externalKeyId is null
             ? "with a key in the data folder (docs/guide/data.md shows how to move it out)"
             : $"with the external key {externalKeyId}";
-        return new(CheckStatus.Ok, $"Secrets: {fileCount} files encrypted {location}");
+        return new(CheckStatus.Ok, $"Secrets: {count} encrypted {location}");
     }
 
     private static CheckResult? CheckKeyFileMode(SecretProtector protector)
@@ -99,11 +111,31 @@ internal static class SecretChecks
             : null;
     }
 
-    private static CheckResult? CheckReadable(SecretProtector protector, SecretFile file)
+    /// <summary>Returns null if the database cannot be read.</summary>
+    private static List<SecretRow>? ReadRows(DataFolder data)
     {
         try
         {
-            _ = protector.ReadFile(file.Path);
+            return DataFiles.Inspect(data, AppDb.Name).Absence is null
+                ? DatabaseInspector.Read(data.File(AppDb.Name), SecretRows.ListAll)
+                : [];
+        }
+        catch (DbException)
+        {
+            return null;
+        }
+    }
+
+    private static CheckResult? CheckRow(SecretProtector protector, SecretRow row) =>
+        protector.IsLost(row.Value)
+            ? new(CheckStatus.Warn, $"Secrets: {row.Purpose} is lost", "enter it again in the dashboard")
+            : CheckReadable(() => protector.Unprotect(row.Purpose, row.Value));
+
+    private static CheckResult? CheckReadable(Action read)
+    {
+        try
+        {
+            read();
             return null;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

@@ -56,7 +56,7 @@ internal sealed class LinkedChatPolicy(IServiceProvider services, MessengerLinkS
         && !scope.HasWholeClusters();
 
     private string? FindChatId(StoredChannel channel) =>
-        Connection.FindMessenger(channel) is { } messenger && Connection.FindValues(channel) is { } values
+        Connection.FindMessenger(channel) is { } messenger && MessengerConnection.FindValues(channel) is { } values
             ? messenger.GetChatId(values)
             : null;
 

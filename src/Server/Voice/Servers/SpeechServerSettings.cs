@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Platform.Connections;
 
 namespace Jarvis.Server.Voice;
 
@@ -15,13 +16,27 @@ public enum SpeechApi
 
 /// <summary>A speech server. The price is in US dollars per minute of audio, or per million characters.</summary>
 internal sealed record SpeechServerSettings(
+    string Name,
     Uri Address,
     SpeechApi Api,
     string Model,
     string Voice,
-    decimal Price,
-    string? Key
-);
+    decimal Price
+)
+{
+    public const string SpeechToText = "speech-to-text";
+    public const string TextToSpeech = "text-to-speech";
+    public const string KeyName = "key";
+
+    public static readonly ConnectionKind<SpeechServerSettings> Kind = new(
+        new("speech-server", SpeechServerJson.Default.SpeechServerSettings) { Id = server => server.Name },
+        "Settings → Speech servers"
+    )
+    {
+        Secrets = server =>
+            [SecretField.ForOrigin(KeyName, $"the API key of the {server.Name} server", server.Address)],
+    };
+}
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
 [JsonSerializable(typeof(SpeechServerSettings))]

@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
 using Jarvis.Platform.Core;
+using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Jarvis.Server.Voice;
@@ -31,6 +32,7 @@ public sealed record SpeechServerRequest(
 /// <param name="Configured">It is set in the configuration, and cannot be changed through the API.</param>
 /// <param name="IsWorking">Its latest request succeeded. False if none was sent since Jarvis started.</param>
 /// <param name="LastError">Why its latest request failed.</param>
+/// <param name="Version">The version for <c>If-Match</c>.</param>
 public sealed record SpeechServerView(
     string Address,
     SpeechApi Api,
@@ -40,7 +42,8 @@ public sealed record SpeechServerView(
     bool HasKey,
     bool Configured,
     bool IsWorking,
-    string? LastError
+    string? LastError,
+    long Version
 );
 
 /// <summary>The speech servers.</summary>
@@ -61,38 +64,66 @@ internal static class SpeechServersApi
             .RequireAuthorization("admin")
             .AddEndpointFilter(new StorageErrorFilter("the speech servers"))
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
-        api.MapGet("/", (SpeechServerService service) => TypedResults.Ok(service.Get()))
+        api.MapGet("/", (SpeechServerEditor editor) => TypedResults.Ok(editor.Get()))
             .WithSummary("Gets the speech-to-text and text-to-speech servers and their status.");
-        MapServer<SpeechToTextStore>(api, ConnectionFiles.SpeechToText);
-        MapServer<TextToSpeechStore>(api, ConnectionFiles.TextToSpeech);
+        MapServer(api, SpeechServerSettings.SpeechToText);
+        MapServer(api, SpeechServerSettings.TextToSpeech);
     }
 
-    private static void MapServer<TStore>(RouteGroupBuilder api, string name)
-        where TStore : SpeechServerStore
+    private static void MapServer(RouteGroupBuilder api, string name)
     {
         var server = api.MapGroup($"/{name}").ProducesProblem(409).ProducesProblem(503);
         server
-            .MapPut("/", async (SpeechServerRequest request, SpeechServerService service, HttpContext http) =>
-                (
-                    await service.SaveAsync(GetStore(http), request, GetUserName(http.User), http.RequestAborted)
-                ).ToHttpResult()
+            .MapPut("/", (SpeechServerRequest request, SpeechServerEditor editor, VersionHeaders versions, HttpContext http) =>
+                SaveAsync(new(name, request), editor, versions, http)
             )
             .ProducesProblem(400)
             .ProducesProblem(422)
             .WithSummary($"Tests and saves the {name} server.");
         server
-            .MapDelete("/", async (SpeechServerService service, HttpContext http) =>
-                (await service.DeleteAsync(GetStore(http), GetUserName(http.User), http.RequestAborted)).ToHttpResult()
+            .MapDelete("/", (SpeechServerEditor editor, VersionHeaders versions, HttpContext http) =>
+                DeleteAsync(name, editor, versions, http)
             )
             .WithSummary($"Removes the {name} server and deletes its stored API key.");
         server
-            .MapPost("/test", async (SpeechServerService service, HttpContext http) =>
-                (await service.TestAsync(GetStore(http), http.RequestAborted)).ToHttpResult()
+            .MapPost("/test", async (SpeechServerEditor editor, CancellationToken cancellationToken) =>
+                (await editor.TestCurrentAsync(name, cancellationToken)).ToHttpResult()
             )
             .ProducesProblem(422)
             .WithSummary($"Sends a test request to the {name} server.");
+    }
 
-        static SpeechServerStore GetStore(HttpContext http) => http.RequestServices.GetRequiredService<TStore>();
+    private static async Task<Results<Ok<SpeechServersView>, ProblemHttpResult>> SaveAsync(
+        SpeechServerForm form,
+        SpeechServerEditor editor,
+        VersionHeaders versions,
+        HttpContext http
+    )
+    {
+        var saved = await editor.SaveAsync(form.Name, form, versions.IfMatch, GetUserName(http.User), http.RequestAborted);
+        if (saved.Failed)
+        {
+            return saved.Error.ToProblem();
+        }
+
+        versions.SendETag(saved.Value.Version);
+        return TypedResults.Ok(editor.Get());
+    }
+
+    private static async Task<Results<Ok<SpeechServersView>, ProblemHttpResult>> DeleteAsync(
+        string name,
+        SpeechServerEditor editor,
+        VersionHeaders versions,
+        HttpContext http
+    )
+    {
+        if (await editor.RemoveAsync(name, versions.IfMatch, GetUserName(http.User), http.RequestAborted) is { } error)
+        {
+            return error.ToProblem();
+        }
+
+        versions.SendETag(0);
+        return TypedResults.Ok(editor.Get());
     }
 
     private static string GetUserName(ClaimsPrincipal user) => user.FindFirst("sub")?.Value ?? "unknown";

@@ -36,8 +36,8 @@ internal sealed partial class VoiceService : IDisposable
     private readonly ChatRequestHandler _chat;
     private readonly ICallerResolver _callers;
     private readonly ILogger<VoiceService> _log;
-    private readonly SpeechToTextStore _speechToText;
-    private readonly TextToSpeechStore _textToSpeech;
+    private readonly SpeechToTextProvider _speechToText;
+    private readonly TextToSpeechProvider _textToSpeech;
     private readonly WakeWordClient? _wake;
     private readonly IReadOnlyList<ITextToSpeech> _localEngines;
     private readonly Lazy<SileroModel?> _vadModel;
@@ -54,8 +54,8 @@ internal sealed partial class VoiceService : IDisposable
         SpokenPlans spokenPlans,
         SafetyKernel kernel,
         PhraseCache cache,
-        SpeechToTextStore speechToText,
-        TextToSpeechStore textToSpeech,
+        SpeechToTextProvider speechToText,
+        TextToSpeechProvider textToSpeech,
         IOptions<VoiceOptions> options,
         TimeProvider time,
         ILogger<VoiceService> log

@@ -1,6 +1,8 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Integrations.Cameras;
+using Jarvis.Platform.Connections;
+using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Jarvis.Simulator.Frigate;
 using Microsoft.AspNetCore.Builder;
@@ -219,20 +221,18 @@ public sealed class CamerasTests
             rig.Server.Time,
             TestContext.Current.CancellationToken
         );
-        var secrets = rig.Server.Services.GetRequiredService<CameraSecrets>();
 
         await ConnectAsync(rig.Nvr.Address, null, HttpStatusCode.NoContent);
         var refusal = await ConnectAsync(other.Address, null, HttpStatusCode.BadRequest);
         Assert.Equal("CAMERA_SECRET", refusal.GetProperty("code").GetString());
 
-        // A secret cannot be decrypted under another name.
-        secrets.Write(CameraSecrets.Broker, "right");
-        File.Move(secrets.GetPath(CameraSecrets.Broker), secrets.GetPath(CameraSecrets.Nvr), overwrite: true);
-        refusal = await ConnectAsync(rig.Nvr.Address, null, HttpStatusCode.ServiceUnavailable);
-        Assert.Equal("DATA_FOLDER_UNAVAILABLE", refusal.GetProperty("code").GetString());
+        await DamagePasswordAsync(rig);
+        refusal = await ConnectAsync(rig.Nvr.Address, null, HttpStatusCode.BadRequest);
+        Assert.Contains("cannot be decrypted", refusal.GetProperty("detail").GetString(), StringComparison.Ordinal);
 
         await ConnectAsync(rig.Nvr.Address, "right", HttpStatusCode.NoContent);
-        Assert.Equal("right", secrets.ReadPassword(CameraSecrets.Nvr));
+        var store = rig.Server.Services.GetRequiredService<ConnectionStore<NvrSettings>>();
+        Assert.Equal("right", store.Find()!.GetSecret(NvrSettings.PasswordName));
 
         Task<JsonElement> ConnectAsync(Uri address, string? password, HttpStatusCode expected) =>
             rig.RequestAsync(
@@ -260,12 +260,7 @@ public sealed class CamerasTests
             },
             connection: new { user = "admin", password = "right" }
         );
-        using var lockedFile = new FileStream(
-            rig.Server.Services.GetRequiredService<CameraSecrets>().GetPath(CameraSecrets.Nvr),
-            FileMode.Open,
-            FileAccess.ReadWrite,
-            FileShare.None
-        );
+        await DamagePasswordAsync(rig);
         await rig.Server.Services.GetRequiredService<NvrConnectionProvider>().ReloadAsync();
 
         await rig.UntilAsync(async () =>
@@ -502,5 +497,19 @@ public sealed class CamerasTests
         app.MapGet("/{**path}", () => Results.Text(json, "application/json"));
         await app.StartAsync(TestContext.Current.CancellationToken);
         return app;
+    }
+
+    private static Task DamagePasswordAsync(CameraRig rig)
+    {
+        var documents = rig.Server.Services.GetRequiredService<Documents<NvrSettings>>();
+        var otherSecret = rig.Server.Services.GetRequiredService<SecretProtector>().Protect("another name", "right");
+        return documents.Db.WriteAsync(
+            database =>
+            {
+                database.Run("UPDATE secrets SET value = $0", otherSecret);
+                documents.Save(database, documents.Get(database), forceNewVersion: true);
+            },
+            TestContext.Current.CancellationToken
+        );
     }
 }

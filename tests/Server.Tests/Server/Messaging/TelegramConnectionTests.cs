@@ -46,16 +46,16 @@ public sealed class TelegramConnectionTests
     {
         await using var rig = await StartAsync();
         await rig.SaveSettingsAsync(enabled: false, allowRedApprovals: false);
-        var settings = rig.Server.Services.GetRequiredService<MessengerSettingsService>();
+        var settings = rig.Server.Services.GetRequiredService<MessengerSettingsEditor>();
         var response = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         rig.Api.GetMeDelay = response.Task;
 
-        var turningOn = settings.SaveAsync(new() { Enabled = true, ChannelId = rig.ChannelId }, "admin", Cancellation);
-        var turningOff = settings.SaveAsync(new() { Enabled = false }, "admin", Cancellation);
+        var turningOn = settings.SaveAsync("", new() { Enabled = true, ChannelId = rig.ChannelId }, null, "admin", Cancellation);
+        var turningOff = settings.SaveAsync("", new() { Enabled = false }, null, "admin", Cancellation);
         response.SetResult();
 
-        Assert.All(await Task.WhenAll(turningOn, turningOff), Assert.Null);
-        Assert.False((await settings.GetAsync(Cancellation)).Enabled);
+        Assert.All(await Task.WhenAll(turningOn, turningOff), saved => Assert.Null(saved.Error));
+        Assert.False((await settings.GetAsync(Cancellation)).Value.Enabled);
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Platform.Auth;
+using Jarvis.Platform.Core;
 using Jarvis.Server.Voice;
 using Microsoft.Extensions.DependencyInjection;
 using static System.Net.Http.HttpMethod;
@@ -46,11 +47,8 @@ public sealed class SpeechServerSettingsTests
                 .ConcatAsync();
             Assert.Equal(FakeSpeechServer.Audio.Samples, audio.Samples);
             Assert.True(view.GetProperty("speechToText").GetProperty("isWorking").GetBoolean());
-            var file = await File.ReadAllTextAsync(
-                Path.Combine(data, "connections", "text-to-speech.secret"),
-                Cancellation
-            );
-            Assert.DoesNotContain(Key, $"{view} {file} {string.Join(' ', first.Log.All)}", StringComparison.Ordinal);
+            var stored = string.Join(' ', await ReadSecretsAsync(first));
+            Assert.DoesNotContain(Key, $"{view} {stored} {string.Join(' ', first.Log.All)}", StringComparison.Ordinal);
         }
 
         await using var second = await TestServer.StartAsync(data: data);
@@ -66,8 +64,11 @@ public sealed class SpeechServerSettingsTests
         await session.SendAsync(Delete, TextToSpeech);
 
         Assert.Equal(1, CountServers(second.Services.GetRequiredService<VoiceService>()));
-        Assert.False(File.Exists(Path.Combine(data, "connections", "text-to-speech.secret")));
+        Assert.Equal("speech-to-text", Assert.Single(await ReadSecretsAsync(second)).Id);
         await session.SendAsync(Post, $"{TextToSpeech}/test", expected: Conflict);
+
+        static Task<List<SecretRow>> ReadSecretsAsync(TestServer server) =>
+            server.Services.GetRequiredService<AppDb>().ReadAsync(SecretRows.ListAll, Cancellation);
 
         static int CountServers(VoiceService voice) =>
             voice.GetComponents().Count(part => part.Does.EndsWith("(preferred)", StringComparison.Ordinal));
