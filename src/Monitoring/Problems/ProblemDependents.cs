@@ -49,5 +49,7 @@ internal sealed class ProblemDependents(LiveClusters clusters, AlertStore alerts
     }
 
     private IEnumerable<string> ListComponents(Problem problem) =>
-        alerts.FindActive(problem.AlertId ?? "")?.GetFacts<ComponentFacts>()?.Components.Select(c => c.Id) ?? [];
+        alerts
+            .Active.Where(a => (a.Cluster, a.Kind, a.Target) == (problem.Cluster, problem.Kind, problem.Target))
+            .SelectMany(FailingItems.ListNames);
 }

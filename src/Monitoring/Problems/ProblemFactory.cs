@@ -13,6 +13,7 @@ internal static class ProblemFactory
     {
         var alerts = parts
             .Alerts.OrderBy(alert => ProblemKind.Get(alert.Kind).Rank)
+            .ThenByDescending(alert => alert is { Item: not null, IsOpen: true, Severity: AlertSeverity.Critical })
             .ThenByDescending(alert => alert.RaisedAt)
             .ToList();
         // The incident of one guest says nothing about a mass crash.
@@ -29,7 +30,7 @@ internal static class ProblemFactory
         var subject = lead ?? (IProblemSubject)incident!;
         var items = FailingItems.Find(alerts);
         var summary = FailingItems.Summarize(items) ?? subject.Summary;
-        List<Evidence> evidence = [.. items.SelectMany(alert => alert.Evidence)];
+        var evidence = FailingItems.MergeEvidence(items);
         var severity = alerts.Select(a => a.Severity).Concat(parts.Incidents.Select(i => i.Severity)).Max();
         var affected = alerts
             .Concat(parts.Dependents)
@@ -70,7 +71,7 @@ internal static class ProblemFactory
             ModelCause = incident?.ModelCause,
             Evidence = [.. evidence.Where(item => item.IsFact)],
             FileSystems = subject.Kind is AlertKinds.Disk or AlertKinds.DiskForecast
-                ? lead?.GetFacts<ItemFacts>()?.Items?.Select(item => item.Name).ToList()
+                ? ListFileSystems(items)
                 : null,
             TaskId = Evidence.FindTaskId(evidence),
             Fix = subject.IsOpen ? ProblemRemedies.AddForAlerts(fix, subject, items, incident, snapshot?.View) : fix,
@@ -166,6 +167,12 @@ internal static class ProblemFactory
                 .ThenByDescending(problem => ResourceRef.Parse(problem.Target).Kind is ResourceKind.Guest)
                 .ThenBy(problem => problem.Title, StringComparer.Ordinal),
         ];
+
+    private static List<string>? ListFileSystems(List<Alert> alerts)
+    {
+        var mounts = alerts.SelectMany(alert => alert.GetFacts<ItemFacts>()?.Items ?? []).ToList();
+        return mounts.Count == 0 ? null : mounts.ConvertAll(mount => mount.Name);
+    }
 
     /// <summary>The alert of a pool or disk follows its state, while a diagnosis describes the moment at which it ran.</summary>
     private static string? FindCause(string kind, List<Evidence> evidence, Incident? incident) =>

@@ -60,11 +60,17 @@ internal sealed class ProblemLinker
 
         var earlier = first.Cause is null ? first : FindRoot(first, open.ToDictionary(a => a.Id));
 
-        // An acknowledgement or silence does not cover a further check, app or service that fails.
+        // An acknowledgement or silence does not cover a further item that fails, such as a check or a disk.
         var isFurtherFault =
-            related.Exists(other => other.Kind == alert.Kind && other.Item is not null)
+            related.Exists(other => other.Kind == alert.Kind && (other.Item ?? alert.Item) is not null)
             && !recent.Exists(other => other.Identity == alert.Identity);
-        return isFurtherFault ? alert with { ProblemId = earlier.ProblemId } : Join(alert, earlier, alert.RaisedAt);
+        return isFurtherFault
+            ? alert with
+            {
+                ProblemId = earlier.ProblemId,
+                IsFurtherFault = true,
+            }
+            : Join(alert, earlier, alert.RaisedAt);
     }
 
     /// <summary>

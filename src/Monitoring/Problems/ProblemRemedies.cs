@@ -19,9 +19,9 @@ internal static class ProblemRemedies
         ClusterView? view
     )
     {
-        var lead = subject as Alert;
-        var known = lead?.GetFacts<KnownErrorFacts>();
-        var isExplained = Evidence.Find(lead?.Evidence ?? [], EvidenceKind.Advice) is not null;
+        var knownCommands = alerts.Select(a => a.GetFacts<KnownErrorFacts>()?.Command).OfType<FixCommand>().ToList();
+        var isExplained =
+            alerts.Count > 0 && alerts.All(alert => Evidence.Find(alert.Evidence, EvidenceKind.Advice) is not null);
         var values = RemedyValues.Create(
             view,
             subject.Target,
@@ -32,10 +32,10 @@ internal static class ProblemRemedies
         var general = Remedy.Resolve(subject.Kind, values);
         // The incident's own fix has passed the guardrails of its runbook.
         var proposedTool = fix.State is ProblemFixState.Manual ? null : incident?.Proposal?.Tool;
-        ProposedCall[] ofError = lead?.Offer is { } offer ? [offer] : [];
+        var ofErrors = alerts.Select(alert => alert.Offer).OfType<ProposedCall>().Distinct();
         List<ProposedCall> offers =
         [
-            .. ofError,
+            .. ofErrors,
             .. general.Offers.Where(call => call.Tool != proposedTool),
             .. fix.Offers,
         ];
@@ -44,7 +44,7 @@ internal static class ProblemRemedies
             Offers = offers,
             // "No automatic fix" would contradict the button below it.
             Note = offers.Count > 0 && incident is { IsEscalatedWithoutFix: true } ? null : fix.Note,
-            Commands = known?.Command is { } command ? [command] : general.Commands,
+            Commands = knownCommands.Count > 0 ? [.. knownCommands.Distinct()] : general.Commands,
         };
     }
 

@@ -57,7 +57,7 @@ public sealed record Alert : IProjectedEntry<Alert>, IProblemSubject
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public JsonElement? Facts { get; init; }
 
-    /// <summary>Identifies the unrelated causes that share this alert, such as file systems or sensors.</summary>
+    /// <summary>Identifies the causes of this alert, such as the failed disks of a pool.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? CauseKeys { get; init; }
 
@@ -92,6 +92,10 @@ public sealed record Alert : IProjectedEntry<Alert>, IProblemSubject
     /// <summary>Its target is off or unreadable, so the alert shows the last measurement.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsNotChecked { get; init; }
+
+    /// <summary>Another item of its target was already failing when it was raised, so it is notified again.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFurtherFault { get; init; }
 
     /// <summary>The ID of the problem, which is the alert's own unless it has joined an earlier one.</summary>
     public string ProblemId

@@ -21,12 +21,18 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
             return CreateForMassCrash(row, alert);
         }
 
+        var isRaised = row.Event.Type is "alert.raised";
+        if (isRaised && alert is { Cause: null, IsFurtherFault: true })
+        {
+            // Items that fail within minutes of each other update one message.
+            return Create(row, alert) with { Urgent = true, IsGrowing = true, IsNews = true };
+        }
+
         if (alert.Cause is null)
         {
             return Create(row, alert);
         }
 
-        var isRaised = row.Event.Type is "alert.raised";
         return isRaised && !alert.IsPartOfMassCrash
             ? null
             : Create(row, alert) with

@@ -88,7 +88,12 @@ internal sealed class AlertReconciler(
                 : condition.ExternalCause ?? FindOutage(condition, alert, outages)?.Id;
             if (alert is null && successors.TryGetValue(condition.Identity, out var combined))
             {
-                var successor = CreateAlert(cluster, condition, cause) with { ProblemId = combined.ProblemId };
+                var successor = CreateAlert(cluster, condition, cause) with
+                {
+                    ProblemId = combined.ProblemId,
+                    RaisedAt = combined.RaisedAt,
+                    ThresholdDigest = thresholds,
+                };
                 active[condition.Identity] = await alerts.RaiseAsync(
                     Attention.From(combined).ApplyTo(successor with { SilencedUntil = combined.SilencedUntil }),
                     cancellationToken
@@ -203,7 +208,7 @@ internal sealed class AlertReconciler(
 
     /// <summary>A file system that has recovered or been ignored must leave the alert and its fixes.</summary>
     private static bool HasOtherFileSystems(Alert alert, AlertCondition condition) =>
-        alert.Kind is AlertKinds.Disk or AlertKinds.DiskForecast
+        alert.Kind is AlertKinds.DiskForecast
         && condition.GetFacts<ItemFacts>()?.Items is { } items
         && !items
             .Select(item => item.Name)

@@ -4,7 +4,7 @@ using Jarvis.Platform.Core;
 
 namespace Jarvis.Monitoring.Problems;
 
-/// <summary>Reports the first certificate of each node that has expired or expires soon.</summary>
+/// <summary>Reports the certificates of nodes that have expired or expire soon.</summary>
 [AlertKind(AlertKinds.Certificate, "has an expired or expiring certificate")]
 internal sealed class CertificateCheck(HealthDataReader healthData, TimeProvider time) : NodeAlertCheck(time)
 {
@@ -18,10 +18,30 @@ internal sealed class CertificateCheck(HealthDataReader healthData, TimeProvider
         AlertCheckContext context,
         string node,
         CancellationToken cancellationToken
-    ) =>
-        await healthData.GetCertificatesAsync(context.Cluster, node, cancellationToken) is { } certificates
-            ? [.. certificates.OrderBy(c => c.ExpiresAt).SelectMany(c => CreateConditions(context, node, c)).Take(1)]
-            : null;
+    )
+    {
+        if (await healthData.GetCertificatesAsync(context.Cluster, node, cancellationToken) is not { } certificates)
+        {
+            return null;
+        }
+
+        // Files that expire in the same second are copies of one certificate. An open alert stays with its file.
+        var open = context.Previous.Where(condition => condition.Node == node).ToList();
+        return
+        [
+            .. certificates
+                .OrderBy(certificate => certificate.ExpiresAt)
+                .GroupBy(certificate => certificate.ExpiresAt)
+                .SelectMany(copies =>
+                    copies
+                        .SelectMany(copy => CreateConditions(context, node, copy))
+                        .OrderByDescending(copy =>
+                            open.Exists(alert => alert.Summary.Contains($" {copy.Item} ", StringComparison.Ordinal))
+                        )
+                        .Take(1)
+                ),
+        ];
+    }
 
     private List<AlertCondition> CreateConditions(AlertCheckContext context, string node, NodeCertificate certificate)
     {

@@ -4,7 +4,7 @@ using Jarvis.Integrations.Clusters;
 
 namespace Jarvis.Monitoring.Problems;
 
-/// <summary>The unhealthy disks or pools that the alert of a node is about.</summary>
+/// <summary>The disk or pool that an alert is about. An alert of data formats 1 to 5 can have several.</summary>
 internal sealed partial record ComponentFacts(IReadOnlyList<ComponentState> Components)
 {
     /// <summary>Whether a log line names any disk, SATA port or pool.</summary>
@@ -32,7 +32,7 @@ internal sealed record ComponentState(string Name, string State)
     public string? Advice { get; init; }
 }
 
-/// <summary>Combines the unhealthy disks or pools of a node into one condition.</summary>
+/// <summary>Creates a condition for each unhealthy disk or pool of a node.</summary>
 internal static class ComponentConditions
 {
     public static IReadOnlyList<AlertCondition> Create(
@@ -43,45 +43,62 @@ internal static class ComponentConditions
         IReadOnlyList<AlertCondition> previous
     )
     {
-        var earlier = previous.FirstOrDefault(condition => condition.Node == node);
+        var earlier = previous.Where(condition => condition.Node == node).ToList();
         var bad = components
             .Select(component => ToProblem(component, earlier))
             .Where(problem => problem.State is not null)
             .OrderBy(problem => problem.IsWarning)
             .ToList();
-        if (bad.Count == 0)
-        {
-            return [];
-        }
-
-        var states = bad.ConvertAll(problem => problem.State!);
-        var cause = string.Join(' ', states.Select(state => state.Cause).OfType<string>());
-        var advice = string.Join(' ', states.Select(state => state.Advice).OfType<string>().Distinct());
-        Evidence?[] explanation =
-        [
-            cause is "" ? null : Evidence.ForCause(cause),
-            advice is "" ? null : Evidence.ForAdvice(advice),
-        ];
-        return
-        [
-            new(
-                kind,
-                ResourceRef.Node(node),
-                node,
-                node,
-                bad.TrueForAll(problem => problem.IsWarning) ? AlertSeverity.Warning : AlertSeverity.Critical,
-                $"{node}: {string.Join(", ", states.Select(s => $"{componentType} {s.Name} is unhealthy ({s.State})"))}.",
-                [.. states.Select(s => new Evidence(s.Name, s.State)), .. explanation.OfType<Evidence>()]
-            )
+        return bad.ConvertAll(problem =>
+            CreateCondition(kind, node, componentType, problem.State!, problem.IsWarning) with
             {
-                Facts = AlertFacts.Write(new ComponentFacts(states)),
-                CauseKeys = [.. states.SelectMany(state => state.FailedIds is [_, ..] ids ? ids : [state.Id])],
-            },
+                Item = GetItem(problem.State!),
+            }
+        );
+
+        // A disk's path can change at a boot. Its serial number does not, but enclosures repeat one for all their disks.
+        string GetItem(ComponentState state) =>
+            kind is AlertKinds.DiskHealth
+            && state.FailedIds is [var serial]
+            && bad.Count(other => other.State!.FailedIds?.Contains(serial) is true) == 1
+                ? serial
+                : state.Id;
+    }
+
+    private static AlertCondition CreateCondition(
+        string kind,
+        string node,
+        string componentType,
+        ComponentState state,
+        bool isWarning
+    )
+    {
+        Evidence?[] evidence =
+        [
+            new(state.Name, state.State),
+            state.Cause is { Length: > 0 } cause ? Evidence.ForCause(cause) : null,
+            state.Advice is { Length: > 0 } advice ? Evidence.ForAdvice(advice) : null,
         ];
+        return new(
+            kind,
+            ResourceRef.Node(node),
+            node,
+            node,
+            isWarning ? AlertSeverity.Warning : AlertSeverity.Critical,
+            $"{node}: {componentType} {state.Name} is unhealthy ({state.State}).",
+            [.. evidence.OfType<Evidence>()]
+        )
+        {
+            Facts = AlertFacts.Write(new ComponentFacts([state])),
+            CauseKeys = state.FailedIds is [_, ..] ids ? ids : [state.Id],
+        };
     }
 
     /// <summary>A component that cannot be checked now keeps the problem that it had.</summary>
-    private static (ComponentState? State, bool IsWarning) ToProblem(ComponentHealth component, AlertCondition? earlier)
+    private static (ComponentState? State, bool IsWarning) ToProblem(
+        ComponentHealth component,
+        List<AlertCondition> previous
+    )
     {
         var state = new ComponentState(component.Name, component.State)
         {
@@ -90,6 +107,9 @@ internal static class ComponentConditions
             Cause = component.Cause,
             Advice = component.Steps.Count == 0 ? null : RepairStep.Format(component.Steps),
         };
+        var earlier = previous.Find(condition =>
+            FailingItems.ListNames(condition.Kind, condition.Facts).Contains(state.Id)
+        );
         var known = earlier?.GetFacts<ComponentFacts>()?.Components.FirstOrDefault(c => c.Id == state.Id);
         var lacksDetails =
             component is { HasProblem: true, Cause: null }

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Jarvis.Integrations.Clusters;
-using Jarvis.Platform.Core;
 
 namespace Jarvis.Monitoring.Problems;
 
@@ -22,8 +21,6 @@ namespace Jarvis.Monitoring.Problems;
 )]
 internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
 {
-    private const int MaxNamed = 4;
-
     /// <summary>How long an online node keeps its alerts after its last reading, once SSH was turned off.</summary>
     private static readonly TimeSpan MaxSilence = TimeSpan.FromMinutes(30);
 
@@ -86,21 +83,22 @@ internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
         foreach (var kind in Kinds)
         {
             var related = sensors.Where(sensor => GetAlertKind(sensor) == kind).ToList();
-            var earlier = previous.FirstOrDefault(condition => condition.Kind == kind);
-            var bad = related
-                .Where(sensor => sensor.HasProblem)
-                .OrderBy(sensor => sensor.Name, StringComparer.Ordinal)
-                .ToList();
-            if (bad.Count > 0)
+            var bad = related.Where(sensor => sensor.HasProblem).OrderBy(sensor => sensor.Name, StringComparer.Ordinal);
+            foreach (var sensor in bad)
             {
-                yield return CreateCondition(kind, node, bad);
+                yield return CreateCondition(kind, node, sensor);
             }
-            else if (earlier is not null && related.Exists(s => s.State is SensorState.Unknown && Lists(earlier, s)))
+
+            foreach (var earlier in previous.Where(condition => condition.Kind == kind))
             {
-                yield return earlier with
+                var own = related.FindAll(sensor => IsAbout(earlier, sensor));
+                if (own.Exists(sensor => sensor.State is SensorState.Unknown) && !own.Exists(sensor => sensor.HasProblem))
                 {
-                    Measurement = MeasuredItem.Missing,
-                };
+                    yield return earlier with
+                    {
+                        Measurement = MeasuredItem.Missing,
+                    };
+                }
             }
         }
     }
@@ -114,27 +112,25 @@ internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
             _ => null,
         };
 
-    private static bool Lists(AlertCondition condition, SensorReading sensor) =>
-        condition.CauseKeys?.Contains(sensor.Name) is true;
+    /// <summary>An alert of data formats 1 to 5 has no item, and lists its sensors by name.</summary>
+    private static bool IsAbout(AlertCondition condition, SensorReading sensor) =>
+        condition.Item is null ? condition.CauseKeys?.Contains(sensor.Name) is true : condition.Item == sensor.Id;
 
-    private static AlertCondition CreateCondition(string kind, string node, List<SensorReading> sensors)
+    private static AlertCondition CreateCondition(string kind, string node, SensorReading sensor)
     {
-        var isCritical = sensors.Exists(sensor => sensor.State is SensorState.Critical);
-        var names = NameList.Format(sensors.ConvertAll(sensor => sensor.Name), MaxNamed);
-        var isOne = sensors.Count == 1;
+        var isCritical = sensor.State is SensorState.Critical;
         var summary = kind switch
         {
             AlertKinds.CpuTemperatureLimit when isCritical => $"The CPU of {node} has reached its temperature limit.",
             AlertKinds.CpuTemperatureLimit => $"The CPU of {node} is near its temperature limit.",
-            AlertKinds.DiskTemperature when isOne => $"Disk {names} of {node} is too hot.",
-            AlertKinds.DiskTemperature => $"Disks {names} of {node} are too hot.",
-            _ when isOne => $"A fan of {node} has stopped: {names}.",
-            _ => $"Fans of {node} have stopped: {names}.",
+            AlertKinds.DiskTemperature => $"Disk {sensor.Name} of {node} is too hot.",
+            _ => $"A fan of {node} has stopped: {sensor.Name}.",
         };
         var severity = isCritical ? AlertSeverity.Critical : AlertSeverity.Warning;
-        return new(kind, ResourceRef.Node(node), node, node, severity, summary, sensors.ConvertAll(Describe))
+        return new(kind, ResourceRef.Node(node), node, node, severity, summary, [Describe(sensor)])
         {
-            CauseKeys = sensors.ConvertAll(sensor => sensor.Name),
+            Item = sensor.Id,
+            CauseKeys = [sensor.Name],
         };
     }
 

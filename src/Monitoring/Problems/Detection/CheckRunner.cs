@@ -157,15 +157,12 @@ internal sealed class CheckRunner(
         IReadOnlyList<AlertCondition> conditions
     )
     {
-        var activeKeys = alerts
-            .Active.Where(a => a.Cluster == state.Cluster.Key)
-            .Select(a => (a.Kind, a.Target))
-            .ToHashSet();
+        var active = alerts.Active.Where(a => a.Cluster == state.Cluster.Key).Select(a => a.Identity).ToHashSet();
         return
         [
             .. conditions
                 .Where(w => !expectedStates.Explains(state.Cluster, w.Kind, w.Target))
-                .Where(w => activeKeys.Contains(w.Key) || !context.Postpones(w)),
+                .Where(w => active.Contains(w.Identity) || active.Contains(new(w.Kind, w.Target)) || !context.Postpones(w)),
         ];
     }
 }

@@ -1,22 +1,29 @@
 using Jarvis.Integrations.Clusters;
+using Jarvis.Platform.Core;
 
 namespace Jarvis.Monitoring.Problems;
 
 /// <summary>
-/// Compares each file system of a guest with its own thresholds. Those that are too full share one alert. Stateful: use one
+/// Compares each file system of a guest with its own thresholds. Each full one has its own alert. Stateful: use one
 /// instance per cluster.
 /// </summary>
 internal sealed class FileSystemEvaluator
 {
     private const string Root = "/";
 
-    [Limit("Full file systems that one alert names")]
-    private const int MaxListed = 8;
+    /// <summary>A guest chooses its mount points, and an alert must fit into an event.</summary>
+    private const int MaxItemLength = 256;
+
+    [Limit("Full file systems of one guest that raise an alert")]
+    private const int MaxAlerts = 8;
 
     private readonly string _cluster;
 
     /// <summary>The file systems that are not idle, by guest and mount point.</summary>
     private readonly Dictionary<string, Dictionary<string, ThresholdState>> _states = new(StringComparer.Ordinal);
+
+    /// <summary>The guests with an alert of data formats 1 to 5, which stands for all their file systems.</summary>
+    private readonly HashSet<string> _combined = new(StringComparer.Ordinal);
 
     public FileSystemEvaluator(string cluster, IEnumerable<Alert> active)
     {
@@ -27,18 +34,20 @@ internal sealed class FileSystemEvaluator
             )
         )
         {
-            if (alert.GetFacts<ItemFacts>()?.Items is { } items)
+            if (alert.Item is null)
             {
-                _states[alert.Target] = items.ToDictionary(
-                    item => item.Name,
-                    _ => ThresholdState.FromSeverity(alert.Severity)
-                );
+                _combined.Add(alert.Target);
+            }
+
+            foreach (var item in alert.GetFacts<ItemFacts>()?.Items ?? [])
+            {
+                Save(alert.Target, item.Name, ThresholdState.FromSeverity(alert.Severity));
             }
         }
     }
 
-    /// <summary>Evaluates a running guest. Without a measurement, its earlier alert must stay as it is.</summary>
-    public (bool IsMeasured, AlertCondition? Condition) Evaluate(
+    /// <summary>Evaluates a running guest. Returns null without a measurement: its alerts must then stay as they are.</summary>
+    public FileSystemResult? Evaluate(
         GuestView guest,
         string target,
         FileSystemUsage? usage,
@@ -50,7 +59,7 @@ internal sealed class FileSystemEvaluator
         var isCurrent = usage is { IsStale: false };
         if (mounts.Count == 0 && (!isCurrent || guest.Type is GuestType.Container))
         {
-            return (false, null);
+            return null;
         }
 
         _states.Remove(target, out var before);
@@ -77,7 +86,7 @@ internal sealed class FileSystemEvaluator
             }
         }
 
-        List<AlertSeverity> waiting = [];
+        List<(string Item, AlertSeverity Severity)> waiting = [];
         foreach (var (mountPoint, state) in before ?? [])
         {
             var isUnknown = isCurrent ? usage!.Unmeasured.Contains(mountPoint) : mountPoint != Root;
@@ -88,15 +97,35 @@ internal sealed class FileSystemEvaluator
             )
             {
                 Save(target, mountPoint, state);
-                waiting.Add(state.Severity.Value);
+                waiting.Add((GetItem(mountPoint), state.Severity.Value));
             }
         }
 
-        // An alert must not end or drop because its worst file system is unknown.
-        return waiting.Exists(unknown => breaches.TrueForAll(breach => breach.Severity < unknown))
-            ? (false, null)
-            : (true, breaches.Count > 0 ? CreateCondition(guest, breaches) : null);
+        // A combined alert must not end or drop because its worst file system is unknown.
+        if (_combined.Contains(target) && waiting.Exists(w => breaches.TrueForAll(b => b.Severity < w.Severity)))
+        {
+            return null;
+        }
+
+        _combined.Remove(target);
+        if (breaches.Count + waiting.Count == 0)
+        {
+            return FileSystemResult.Healthy;
+        }
+
+        // An order by usage would change which ones are within the limit.
+        var listed = breaches
+            .OrderByDescending(breach => breach.Severity)
+            .ThenBy(breach => breach.Mount.MountPoint, StringComparer.Ordinal)
+            .DistinctBy(breach => GetItem(breach.Mount.MountPoint))
+            .Take(MaxAlerts);
+        return new(
+            [.. listed.Select(breach => CreateCondition(guest, breach, isOnlyOne: breaches.Count == 1))],
+            waiting.ConvertAll(unknown => unknown.Item)
+        );
     }
+
+    private static string GetItem(string mountPoint) => ShortText.Cut(mountPoint, MaxItemLength);
 
     private static IReadOnlyList<MountUsage> GetMounts(GuestView guest, FileSystemUsage? usage)
     {
@@ -108,46 +137,35 @@ internal sealed class FileSystemEvaluator
 
     private static double GetPercent(MountUsage mount) => 100.0 * mount.UsedBytes / mount.TotalBytes;
 
-    private static AlertCondition CreateCondition(GuestView guest, List<Breach> found)
+    private static AlertCondition CreateCondition(GuestView guest, Breach breach, bool isOnlyOne)
     {
-        var breaches = found
-            .OrderByDescending(b => b.Severity)
-            .ThenByDescending(b => GetPercent(b.Mount))
-            .Take(MaxListed)
-            .ToList();
-        var worst = breaches[0];
-        var isRootDisk = guest.Type is GuestType.Container && worst.Mount.MountPoint is Root;
-        var subject = isRootDisk ? "The disk" : $"The file system {worst.Path}";
-        var others = string.Concat(breaches.Skip(1).Select(breach => $" {breach.Path} is {breach.Usage} full."));
+        var mount = breach.Mount;
+        var isRootDisk = guest.Type is GuestType.Container && mount.MountPoint is Root;
+        var subject = isRootDisk ? "The disk" : $"The file system {breach.Path}";
         var condition = new AlertCondition(
             AlertKinds.Disk,
             guest.Ref,
             guest.Node,
             guest.DisplayName,
-            worst.Severity,
-            $"{subject} of {guest.LiveName} is {worst.Usage} full.{others}",
-            [.. breaches.SelectMany(breach => CreateEvidence(guest, breach)).Distinct()]
+            breach.Severity,
+            $"{subject} of {guest.LiveName} is {breach.Usage} full.",
+            CreateEvidence(guest, breach)
         )
         {
+            Item = GetItem(mount.MountPoint),
             HasVolatileSummary = true,
-            CauseKeys = breaches.ConvertAll(breach => breach.Path),
-            Facts = AlertFacts.Write(
-                new ItemFacts(
-                    breaches.ConvertAll(b => new AlertItem(b.Mount.MountPoint, b.Mount.GrowableBytes)
-                    {
-                        Disk = b.Mount.Disk,
-                    })
-                )
-            ),
+            CauseKeys = [breach.Path],
+            Facts = AlertFacts.Write(new ItemFacts([new(mount.MountPoint, mount.GrowableBytes) { Disk = mount.Disk }])),
         };
-        if (breaches.TrueForAll(breach => breach.Mount.LimitedBy is not null))
+        if (mount.LimitedBy is not null)
         {
             var advice =
-                $"Free up space on {worst.Mount.LimitedBy}, whose space {worst.Path} shares. Enlarging the volume does not help.";
+                $"Free up space on {mount.LimitedBy}, whose space {breach.Path} shares. Enlarging the volume does not help.";
             return condition with { Evidence = [.. condition.Evidence, Evidence.ForAdvice(advice)] };
         }
 
-        return isRootDisk && breaches.Count == 1 && guest.DiskLimitedBy is { } storage
+        // The guest's other file systems would follow the root disk into the storage's problem.
+        return isRootDisk && isOnlyOne && guest.DiskLimitedBy is { } storage
             ? BlameStorage(condition, storage)
             : condition;
     }
@@ -193,4 +211,11 @@ internal sealed class FileSystemEvaluator
 
         public string Usage => ThresholdEvaluator.FormatValue(GetPercent(Mount), Measure.GuestDisk);
     }
+}
+
+/// <param name="Conditions">One for each full file system.</param>
+/// <param name="Unmeasured">The items whose alerts must stay as they are.</param>
+internal sealed record FileSystemResult(IReadOnlyList<AlertCondition> Conditions, IReadOnlyList<string> Unmeasured)
+{
+    public static FileSystemResult Healthy { get; } = new([], []);
 }

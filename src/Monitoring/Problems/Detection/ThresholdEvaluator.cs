@@ -27,9 +27,9 @@ internal sealed class ThresholdEvaluator(
     private static readonly TimeSpan StaleLockAge = TimeSpan.FromMinutes(10);
     private readonly Dictionary<(string Measure, string Target), ThresholdState> _states = [];
     private readonly Dictionary<(string Kind, string Target), AlertSeverity> _restoredSeverities = active
-        .Where(a => a.Cluster == cluster && a.Item is null)
+        .Where(a => a.Cluster == cluster && (a.Item is null || a.Kind is AlertKinds.StuckTask))
         .Where(a => !(a.Kind is AlertKinds.Disk && a.Resource.Vmid is not null))
-        .ToDictionary(a => (a.Kind, a.Target), a => a.Severity);
+        .ToDictionary(a => (a.Kind, a.Item ?? a.Target), a => a.Severity);
     private readonly Dictionary<string, Queue<(TimeSpan At, double Cpu)>> _cpuSamples = new(StringComparer.Ordinal);
 
     private readonly UnmeasuredConditions _unmeasured = new(active.Where(a => a.Cluster == cluster));
@@ -88,6 +88,7 @@ internal sealed class ThresholdEvaluator(
             }
         }
 
+        DeleteEndedTasks(view);
         _unmeasured.Complete(conditions, view, context);
         return conditions;
     }
@@ -215,21 +216,10 @@ internal sealed class ThresholdEvaluator(
                 );
             }
 
-            var (isMeasured, condition) = _fileSystems.Evaluate(
-                guest,
-                id,
-                getFileSystems?.Invoke(guest.Vmid),
-                settings,
-                context
-            );
-            if (isMeasured)
+            if (_fileSystems.Evaluate(guest, id, getFileSystems?.Invoke(guest.Vmid), settings, context) is { } result)
             {
-                _unmeasured.AddMeasured(AlertKinds.Disk, id);
-            }
-
-            if (condition is not null)
-            {
-                conditions.Add(condition);
+                _unmeasured.AddMeasured(AlertKinds.Disk, id, result.Unmeasured);
+                conditions.AddRange(result.Conditions);
             }
         }
 
@@ -433,6 +423,17 @@ internal sealed class ThresholdEvaluator(
         );
     }
 
+    private void DeleteEndedTasks(ClusterView view)
+    {
+        foreach (var key in _states.Keys.Where(key => key.Measure == Measure.TaskHours.Name).ToList())
+        {
+            if (!view.Tasks.Any(task => task.Upid == key.Target && task.State is TaskState.Running))
+            {
+                _states.Remove(key);
+            }
+        }
+    }
+
     private void CheckTask(
         ClusterView view,
         TaskView task,
@@ -447,11 +448,6 @@ internal sealed class ThresholdEvaluator(
         var resource = guest is null
             ? new Target(ResourceRef.Node(task.Node), task.Node, task.Node, null)
             : new(ResourceRef.Guest(vmid), guest.Name, task.Node, vmid);
-        if (conditions.Any(w => w.Kind == AlertKinds.StuckTask && w.Target == resource.Id))
-        {
-            return;
-        }
-
         CheckThreshold(
             view,
             Measure.TaskHours,
@@ -461,7 +457,8 @@ internal sealed class ThresholdEvaluator(
             v => $"{TaskNames.Describe(task.Type, task.Target)} on {task.Node} has been running for {v}.",
             settings,
             context,
-            conditions
+            conditions,
+            item: task.Upid
         );
     }
 
@@ -475,15 +472,24 @@ internal sealed class ThresholdEvaluator(
         MonitorSettings settings,
         EvaluationContext context,
         List<AlertCondition> conditions,
-        bool isProvisional = false
+        bool isProvisional = false,
+        string? item = null
     )
     {
         _unmeasured.AddMeasured(measure.Kind, resource.Id);
         var threshold = settings.GetThreshold(measure, cluster, resource.Id);
-        var hasState = _states.TryGetValue((measure.Name, resource.Id), out var state);
+        var subject = item ?? resource.Id;
+
+        // The alert of a task in data formats 1 to 5 has no item.
+        if (item is not null && value >= threshold.Warning && _restoredSeverities.Remove((measure.Kind, resource.Id), out var old))
+        {
+            _restoredSeverities[(measure.Kind, item)] = old;
+        }
+
+        var hasState = _states.TryGetValue((measure.Name, subject), out var state);
         if (!hasState)
         {
-            if (_restoredSeverities.TryGetValue((measure.Kind, resource.Id), out var severity))
+            if (_restoredSeverities.TryGetValue((measure.Kind, subject), out var severity))
             {
                 state = ThresholdState.FromSeverity(severity);
             }
@@ -504,14 +510,14 @@ internal sealed class ThresholdEvaluator(
                 ? null
                 : RecentTaskTracker.FindHeavyTask(view, resource.Node!, resource.Vmid);
         state = state.Next(measure, threshold, value, context.Elapsed, heavyTask is not null || isProvisional);
-        _restoredSeverities.Remove((measure.Kind, resource.Id));
+        _restoredSeverities.Remove((measure.Kind, subject));
         if (state.IsIdle)
         {
-            _states.Remove((measure.Name, resource.Id));
+            _states.Remove((measure.Name, subject));
         }
         else
         {
-            _states[(measure.Name, resource.Id)] = state;
+            _states[(measure.Name, subject)] = state;
         }
 
         if (state.Severity is not { } currentSeverity)
@@ -530,6 +536,7 @@ internal sealed class ThresholdEvaluator(
                 CreateEvidence(measure, threshold, value, label, currentSeverity)
             )
             {
+                Item = item,
                 HasVolatileSummary = true,
             }
         );

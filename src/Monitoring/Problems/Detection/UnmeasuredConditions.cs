@@ -10,7 +10,8 @@ internal sealed class UnmeasuredConditions(IEnumerable<Alert> active)
     [Limit("Time without a value after which an open alert is marked as not checked")]
     private static readonly TimeSpan MaxPendingTime = TimeSpan.FromMinutes(10);
 
-    private readonly HashSet<(string Kind, string Target)> _measured = [];
+    /// <summary>Each with the items that have no value.</summary>
+    private readonly Dictionary<(string Kind, string Target), IReadOnlyList<string>> _measured = [];
 
     /// <summary>Each with the time since which its value has been unknown.</summary>
     private List<(AlertCondition Condition, TimeSpan? Since)> _last =
@@ -19,20 +20,20 @@ internal sealed class UnmeasuredConditions(IEnumerable<Alert> active)
     ];
 
     /// <summary>Records that this evaluation has a value, whether it breaches its threshold or not.</summary>
-    public void AddMeasured(string kind, string target)
+    public void AddMeasured(string kind, string target, IReadOnlyList<string>? exceptItems = null)
     {
         if (_last.Count > 0)
         {
-            _measured.Add((kind, target));
+            _measured[(kind, target)] = exceptItems ?? [];
         }
     }
 
     /// <summary>Ends an evaluation, and adds the earlier conditions that it could not measure.</summary>
     public void Complete(List<AlertCondition> conditions, ClusterView view, EvaluationContext context)
     {
-        _measured.UnionWith(conditions.Select(condition => condition.Key));
+        conditions.ForEach(condition => _measured.TryAdd(condition.Key, []));
         List<(AlertCondition Condition, TimeSpan? Since)> held = [];
-        foreach (var (condition, knownSince) in _last.Where(entry => !_measured.Contains(entry.Condition.Key)))
+        foreach (var (condition, knownSince) in _last.Where(entry => !IsMeasured(entry.Condition)))
         {
             var since = knownSince ?? context.Elapsed;
             var isOverdue = context.Elapsed - since >= MaxPendingTime;
@@ -54,6 +55,9 @@ internal sealed class UnmeasuredConditions(IEnumerable<Alert> active)
         _measured.Clear();
         conditions.AddRange(held.Select(entry => entry.Condition));
     }
+
+    private bool IsMeasured(AlertCondition condition) =>
+        _measured.TryGetValue(condition.Key, out var exceptItems) && !exceptItems.Contains(condition.Item);
 
     /// <summary>The other kinds come from lists, which Proxmox has for every guest and task.</summary>
     private static bool IsHeld(string kind) =>

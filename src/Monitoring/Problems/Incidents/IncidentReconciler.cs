@@ -69,7 +69,7 @@ internal sealed partial class IncidentReconciler(
         foreach (var alert in active)
         {
             var open = incidents.Open;
-            if (open.Any(i => i.Alerts.Contains(alert.Id)))
+            if (open.Any(i => i.Alerts.Contains(alert.Id) && !NeedsOwnFix(alert, i)))
             {
                 continue;
             }
@@ -159,6 +159,15 @@ internal sealed partial class IncidentReconciler(
             ProblemLinker.HaveSameSubject(incident, alert) && SharesFix(incident, alert)
         );
 
+    /// <summary>An item that shares an incident can get a runbook later.</summary>
+    private bool NeedsOwnFix(Alert alert, Incident incident) =>
+        alert is { Item: not null, Cause: null }
+        && alert.Kind == incident.Kind
+        && alert.Id != incident.Alerts[0]
+        && alerts.FindActive(incident.Alerts[0]) is { } primary
+        && runbookResolver.FindRunbook(alert) is { } runbook
+        && (runbook.FixesOneItem || runbookResolver.FindRunbook(primary)?.Name != runbook.Name);
+
     private bool SharesFix(Incident incident, Alert alert)
     {
         if (AlertKinds.IsCrash(alert.Kind))
@@ -172,11 +181,23 @@ internal sealed partial class IncidentReconciler(
             return runbookResolver.FindRunbook(alert) is null;
         }
 
+        if (alert.Item is null || alerts.FindActive(incident.Alerts[0]) is not { } primary)
+        {
+            return false;
+        }
+
+        // Items that fail together and have no runbook, such as the disks of one controller, need one diagnosis.
+        if (runbookResolver.FindRunbook(alert) is not { } runbook)
+        {
+            return alert.Kind == primary.Kind
+                && alert.RaisedAt <= incident.OpenedAt
+                && alert.Severity <= incident.Severity
+                && runbookResolver.FindRunbook(primary) is null;
+        }
+
         // A runbook that restarts the whole guest must not run once for each check.
-        return alert.Item is not null
+        return !runbook.FixesOneItem
             && incident.State is not IncidentState.Escalated
-            && alerts.FindActive(incident.Alerts[0]) is { } primary
-            && runbookResolver.FindRunbook(alert) is { FixesOneItem: false } runbook
             && runbookResolver.FindRunbook(primary)?.Name == runbook.Name;
     }
 
@@ -311,6 +332,12 @@ internal sealed partial class IncidentReconciler(
         if (remaining.Find(a => a.Kind is AlertKinds.GuestFlapping) is { } flapping)
         {
             return await remediation.StepAsync(incident, flapping, cancellationToken);
+        }
+
+        // Without a fix, the other items have nothing to wait for. They get their own incident.
+        if (incident.Attempts.Count == 0 && remaining.TrueForAll(a => a.Item is not null && a.Kind == incident.Kind))
+        {
+            return await ResolveAsync(incident, DescribeRecovery(incident, active), [], null, cancellationToken);
         }
 
         // Dependent alerts that outlast the recovery time get their own incidents. A UPS's are current at once.

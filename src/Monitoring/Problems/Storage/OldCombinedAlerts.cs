@@ -37,16 +37,23 @@ internal static class OldCombinedAlerts
 
     public static bool Lists(Alert combined, string name) => FailingItems.ListNames(combined).Contains(name);
 
-    /// <summary>An alert without a list of items is about the replication job of its name, or about its task.</summary>
-    private static bool Lists(Alert combined, AlertCondition item)
-    {
-        var names = FailingItems.ListNames(combined).ToList();
-        if (names.Count > 0)
+    private static bool Lists(Alert combined, AlertCondition item) =>
+        combined.Kind switch
         {
-            return FailingItems.ListNames(item.Kind, item.Facts).Any(names.Contains);
-        }
+            AlertKinds.Certificate => combined.Summary.Contains($" {item.Item} ", StringComparison.Ordinal),
+            AlertKinds.StuckTask => GetTaskName(combined.Summary) == GetTaskName(item.Summary),
 
-        return combined.Name == item.Name
-            && Evidence.FindTaskId(combined.Evidence) == Evidence.FindTaskId(item.Evidence);
-    }
+            // A disk can have another path after a boot.
+            AlertKinds.DiskHealth when combined.CauseKeys is not null && !item.AddsCauseTo(combined) => true,
+            _ when FailingItems.ListNames(combined).Any() => FailingItems
+                .ListNames(item.Kind, item.Facts)
+                .Any(name => Lists(combined, name)),
+
+            // The others are about the replication job of their name, their task, or their causes.
+            _ => combined.Name == item.Name
+                && Evidence.FindTaskId(combined.Evidence) == Evidence.FindTaskId(item.Evidence)
+                && !item.AddsCauseTo(combined),
+        };
+
+    private static string GetTaskName(string summary) => summary.Split(" has been running for ")[0];
 }

@@ -152,6 +152,7 @@ public sealed class ProblemLinkerTests
 
         var linked = ProblemLinker.Link(CreateForCheck("c", "Mail"), [web], hasReturned ? [earlier] : []);
 
+        Assert.Equal(!hasReturned, linked.IsFurtherFault);
         Assert.Equal(("a", acknowledgedBy), (linked.ProblemId, linked.AcknowledgedBy));
     }
 
@@ -163,6 +164,37 @@ public sealed class ProblemLinkerTests
         Assert.Equal("Service check failing on guest/100: Mail, Web.", problem.Summary);
         Assert.Equal(["Web", "Mail"], problem.Evidence.Select(item => item.Label));
         Assert.Empty(problem.Related);
+    }
+
+    [Fact]
+    public void A_problem_has_the_summaries_and_causes_of_all_its_pools()
+    {
+        var problem = Assert.Single(Describe(CreateForPool("rpool"), CreateForPool("tank")));
+
+        Assert.Equal(("rpool is degraded. tank is degraded.", "In rpool. In tank."), (problem.Summary, problem.Cause));
+
+        static Alert CreateForPool(string pool) =>
+            Create(pool, AlertKinds.PoolHealth, "node/pve1") with
+            {
+                Item = pool,
+                Summary = $"{pool} is degraded.",
+                Evidence = [Evidence.ForCause($"In {pool}.")],
+            };
+    }
+
+    [Fact]
+    public void A_combined_alert_is_continued_only_by_the_sensors_that_it_lists()
+    {
+        var combined = Create("a", AlertKinds.FanStopped, "node/pve1") with { CauseKeys = ["fan1", "fan2"] };
+        Dictionary<AlertIdentity, Alert> active = new() { [combined.Identity] = combined };
+        string[] fans = ["fan0", "fan1", "fan2"];
+
+        var successors = OldCombinedAlerts.Split(
+            active,
+            fans.Select(fan => AlertCondition.From(combined) with { Item = fan, CauseKeys = [fan] })
+        );
+
+        Assert.Equal(("fan1", "fan2"), (Assert.Single(active).Key.Item, Assert.Single(successors).Key.Item));
     }
 
     [Fact]

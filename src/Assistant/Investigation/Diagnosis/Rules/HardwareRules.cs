@@ -64,7 +64,7 @@ internal static class HardwareRules
         }
 
         var isLocal = fault is { Guest: null, StorageName: null } || fault.RelatedStorages.Any(s => s.Node is not null);
-        var disk = alerts.Find(alert => alert.Kind is AlertKinds.DiskTemperature);
+        var disk = alerts.Where(alert => alert.Kind is AlertKinds.DiskTemperature).MaxBy(alert => alert.IsCritical);
         var canFail = disk?.IsCritical is true && fault.Symptom is Symptom.Frozen or Symptom.StorageError;
         return disk is not null && isLocal && (isSlow || canFail)
             ? DescribeHeat(fault, alerts, disk, disk.Summary)

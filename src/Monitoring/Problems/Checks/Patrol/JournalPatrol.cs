@@ -17,7 +17,9 @@ internal sealed class JournalPatrol(
 ) : NodeAlertCheck(time)
 {
     public const string Kind = "journal-error";
-    private const int MaxOtherErrors = 3;
+
+    [Limit("Alerts of a node for one known journal error, such as one for each disk")]
+    private const int MaxAlertsPerError = 8;
 
     /// <summary>An error is over when it has not recurred for this long.</summary>
     [Limit("Time after its last line at which the alert for a journal error ends")]
@@ -38,8 +40,8 @@ internal sealed class JournalPatrol(
         CancellationToken cancellationToken
     )
     {
-        var stored = context.Previous.FirstOrDefault(condition => condition.Node == node);
-        _nodes.TryAdd(node, new(stored, Time.GetUtcNow()));
+        var open = context.Previous.Where(condition => condition.Node == node).ToList();
+        _nodes.TryAdd(node, new([.. open], Time.GetUtcNow()));
         var state = _nodes[node];
         var previous = state.Digest;
         var digest = await readers
@@ -67,14 +69,22 @@ internal sealed class JournalPatrol(
         unknownErrors.Add(context.Cluster, node, digest.Unknown);
 
         var errors = await SelectReportedAsync(context.Cluster, node, state, cancellationToken);
-        if (errors.Count > 0)
-        {
-            state.Stored = null;
-            return [CreateCondition(node, errors)];
-        }
+        var hasExpired = digest.ReadAt - state.StartedAt >= QuietPeriod;
+        state.Stored.RemoveAll(stored => hasExpired || errors.Exists(error => IsAbout(stored, error)));
 
-        return state.Stored is { } kept && digest.ReadAt - state.StartedAt < QuietPeriod ? [kept] : [];
+        // One error on many disks or processes must neither displace a different error nor end an open alert.
+        var listed = errors
+            .DistinctBy(error => error.CauseKey)
+            .GroupBy(error => error.Id)
+            .SelectMany(same =>
+                same.OrderByDescending(error => open.Exists(alert => IsAbout(alert, error))).Take(MaxAlertsPerError)
+            );
+        return [.. listed.Select(error => CreateCondition(node, error)), .. state.Stored];
     }
+
+    /// <summary>An alert of data formats 1 to 3 has no keys, and stands for any error.</summary>
+    private static bool IsAbout(AlertCondition condition, ErrorExplanation error) =>
+        condition.CauseKeys?.Contains(error.CauseKey) ?? true;
 
     private async Task<List<ErrorExplanation>> SelectReportedAsync(
         LiveCluster cluster,
@@ -96,7 +106,7 @@ internal sealed class JournalPatrol(
             {
                 // The other checks get one pass to raise their alert.
                 var recent = await duplicates.ListAlertsAsync(cluster.Key, lastSeenAt, cancellationToken);
-                var isWaiting = firstSeenAt == state.Digest!.ReadAt && state.Stored is null;
+                var isWaiting = firstSeenAt == state.Digest!.ReadAt && !state.Stored.Exists(c => IsAbout(c, error));
                 if (isWaiting || DuplicateFilter.IsCovered(error, node, recent))
                 {
                     continue;
@@ -109,43 +119,33 @@ internal sealed class JournalPatrol(
         return [.. reported.OrderByDescending(error => error.Severity).ThenByDescending(error => error.Specificity)];
     }
 
-    private AlertCondition CreateCondition(string node, List<ErrorExplanation> errors)
-    {
-        var main = errors[0];
-
-        // One error on many disks or processes must not push a different error off the list.
-        var others = errors.DistinctBy(error => error.Id).Union(errors).Skip(1).Take(MaxOtherErrors).ToList();
-        var titles = string.Join("; ", others.Prepend(main).Select(error => error.Title).Distinct());
-        return new(
+    private AlertCondition CreateCondition(string node, ErrorExplanation error) =>
+        new(
             Kind,
             ResourceRef.Node(node),
             node,
             node,
-            main.Severity is ErrorSeverity.Critical ? AlertSeverity.Critical : AlertSeverity.Warning,
-            $"The journal of {node} reports: {titles}.",
-            [
-                new("journal", main.Line),
-                .. others.Select(error => new Evidence("other error", error.Summary.Replace('`', '"'))),
-                .. Evidence.FromExplanation(main),
-            ]
+            error.Severity is ErrorSeverity.Critical ? AlertSeverity.Critical : AlertSeverity.Warning,
+            $"The journal of {node} reports: {error.Title}.",
+            [new("journal", error.Line), .. Evidence.FromExplanation(error)]
         )
         {
-            CauseKeys = [.. others.Prepend(main).Select(cause => cause.CauseKey)],
+            Item = error.CauseKey,
+            CauseKeys = [error.CauseKey],
             Facts = AlertFacts.Write(
-                new KnownErrorFacts(explainer.CreateOffer(main.Fix, null, node))
+                new KnownErrorFacts(explainer.CreateOffer(error.Fix, null, node))
                 {
-                    Command = main.CreateCommand(null, node),
+                    Command = error.CreateCommand(null, node),
                 }
             ),
         };
-    }
 
     private sealed record Sighting(ErrorExplanation Error, DateTimeOffset FirstSeenAt, DateTimeOffset LastSeenAt);
 
-    private sealed class NodeState(AlertCondition? stored, DateTimeOffset startedAt)
+    private sealed class NodeState(List<AlertCondition> stored, DateTimeOffset startedAt)
     {
-        /// <summary>The alert from before the server's start. Its lines may be older than the first read.</summary>
-        public AlertCondition? Stored { get; set; } = stored;
+        /// <summary>The alerts from before the server's start. Their lines may be older than the first read.</summary>
+        public List<AlertCondition> Stored => stored;
 
         public DateTimeOffset StartedAt => startedAt;
 

@@ -89,8 +89,9 @@ public sealed class HardwareCheckTests
         Assert.Equal((first.Summary, AlertSeverity.Critical), (between.Summary, between.Severity));
 
         await lab.AdvanceAsync(TimeSpan.FromHours(18));
-        var next = Assert.Single(await lab.RunBackgroundAsync(), c => c.Kind == AlertKinds.DiskHealth);
-        Assert.Contains("/dev/sdb", next.Summary, StringComparison.Ordinal);
+        var both = (await lab.RunBackgroundAsync()).Where(c => c.Kind == AlertKinds.DiskHealth).ToList();
+        Assert.Equal(first.Summary, Assert.Single(both, c => c.Item == first.Item).Summary);
+        Assert.Contains("/dev/sdb", Assert.Single(both, c => c.Item != first.Item).Summary, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -147,6 +148,25 @@ public sealed class HardwareCheckTests
             [(AlertKinds.Certificate, "node/pve2"), (AlertKinds.Certificate, "node/pve3")],
             (await lab.RunBackgroundAsync()).Select(c => c.Key).Order()
         );
+    }
+
+    [Fact]
+    public void A_disk_keeps_its_alert_when_its_path_changes()
+    {
+        Assert.Equal(["A", "B"], ListItems(("/dev/sda", "A"), ("/dev/sdb", "B")));
+        Assert.Equal(["A"], ListItems(("/dev/sdc", "A")));
+        Assert.Equal(["/dev/sda", "/dev/sdb"], ListItems(("/dev/sda", "0"), ("/dev/sdb", "0")));
+
+        static IEnumerable<string> ListItems(params (string Path, string Serial)[] disks) =>
+            ComponentConditions
+                .Create(
+                    AlertKinds.DiskHealth,
+                    "pve1",
+                    "disk",
+                    [.. disks.Select(disk => new ComponentHealth(disk.Path, "failed", true) { FailedIds = [disk.Serial] })],
+                    []
+                )
+                .Select(condition => condition.Item!);
     }
 
     [Fact]

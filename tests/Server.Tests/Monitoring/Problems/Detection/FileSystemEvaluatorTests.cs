@@ -22,7 +22,7 @@ public sealed class FileSystemEvaluatorTests
             new("mp0", PropertyString.Parse(setting, "volume"))
         );
 
-        var condition = Evaluate(50, new([mount])).Condition!;
+        var condition = Assert.Single(Evaluate(50, new([mount])).Conditions);
 
         Assert.Equal(advice, Evidence.Find(condition.Evidence, EvidenceKind.Advice)?[..advice!.Length]);
         Assert.Equal(advice is null, mount.GrowableBytes is not null);
@@ -31,15 +31,20 @@ public sealed class FileSystemEvaluatorTests
     [Theory]
     [InlineData(50)]
     [InlineData(91)]
-    public void An_alert_stays_while_its_worst_file_system_is_not_measured(int rootPercent)
+    public void Each_file_system_has_its_own_alert_which_stays_while_it_is_not_measured(int rootPercent)
     {
-        var full = Evaluate(rootPercent, new([new("/data", 97, 100)])).Condition!;
-        Assert.Equal(AlertSeverity.Critical, full.Severity);
+        string[] root = rootPercent > 90 ? ["/"] : [];
+        var full = Evaluate(rootPercent, new([new("/data", 97, 100)])).Conditions;
+        Assert.Equal(root.Prepend("/data"), full.Select(condition => condition.Item!));
+        Assert.Equal(AlertSeverity.Critical, full[0].Severity);
 
-        Assert.Equal((false, null), Evaluate(rootPercent, new([]) { Unmeasured = ["/data"] }));
+        var unknown = Evaluate(rootPercent, new([]) { Unmeasured = ["/data"] });
+        Assert.Equal(["/data"], unknown.Unmeasured);
+        Assert.Equal(root, unknown.Conditions.Select(condition => condition.Item!));
 
-        var (isMeasured, condition) = Evaluate(rootPercent, new([new("/data", 10, 100)]));
-        Assert.Equal((true, rootPercent > 90), (isMeasured, condition is not null));
+        var recovered = Evaluate(rootPercent, new([new("/data", 10, 100)]));
+        Assert.Empty(recovered.Unmeasured);
+        Assert.Equal(root, recovered.Conditions.Select(condition => condition.Item!));
     }
 
     // The first two rows are a real container in which nothing could be written, before and after a resize.
@@ -60,31 +65,27 @@ public sealed class FileSystemEvaluatorTests
     {
         var usage = new FileSystemUsage([]) { RootVolume = new("rootfs", PropertyString.Parse(setting, "volume")) };
 
-        var condition = Evaluate(usedMib << 20, usage, totalMib << 20).Condition!;
+        var condition = Assert.Single(Evaluate(usedMib << 20, usage, totalMib << 20).Conditions);
 
         Assert.Equal(severity, condition.Severity);
         Assert.EndsWith($" is {percent} full.", condition.Summary, StringComparison.Ordinal);
     }
 
     /// <summary>Returns the result after the values have been constant for several minutes.</summary>
-    private (bool IsMeasured, AlertCondition? Condition) Evaluate(
-        long rootUsed,
-        FileSystemUsage usage,
-        long rootTotal = 100
-    )
+    private FileSystemResult Evaluate(long rootUsed, FileSystemUsage usage, long rootTotal = 100)
     {
         var guest = TrackerHarness.CreateGuest(101, type: GuestType.Container) with
         {
             Disk = rootUsed,
             MaxDisk = rootTotal,
         };
-        (bool, AlertCondition?) result = default;
+        FileSystemResult? result = null;
         for (var i = 0; i < 12; i++)
         {
             _at += TimeSpan.FromSeconds(32);
             result = _evaluator.Evaluate(guest, guest.Ref, usage, new(), new(_at, Readings.Start + _at));
         }
 
-        return result;
+        return result!;
     }
 }

@@ -412,6 +412,18 @@ public sealed class ThresholdEvaluatorTests
     }
 
     [Fact]
+    public void Each_stuck_task_of_a_guest_has_its_own_alert()
+    {
+        var clone = _harness.BeginTask("qmclone", "102");
+        _harness.BeginTask("qmsnapshot", "102");
+        Assert.Empty(Evaluate());
+        _at += TimeSpan.FromHours(12);
+        Assert.Equal(["stuck-task guest/102 Warning", "stuck-task guest/102 Warning"], Evaluate());
+        _harness.EndTask(clone);
+        Assert.Equal(["stuck-task guest/102 Warning"], Evaluate());
+    }
+
+    [Fact]
     public void An_HA_error_and_a_stuck_task_are_alerted()
     {
         _harness.Set(101, g => g with { HaState = "error" });

@@ -59,6 +59,48 @@ public sealed class RecordMigrationTests : IDisposable
     }
 
     [Fact]
+    public async Task A_conversion_that_is_interrupted_between_an_alert_and_its_incident_continues()
+    {
+        var oldAlert = OldRecordConverterTests.CreateAlert("guest-crashed", new Evidence("state", "stopped", "running"));
+        var oldIncident = OldRecordConverterTests.CreateIncident(new Evidence("state", "stopped", "running"));
+        oldAlert["clearedAt"] = oldAlert["raisedAt"]!.DeepClone();
+        oldIncident["resolvedAt"] = oldIncident["openedAt"]!.DeepClone();
+        oldIncident["acknowledgedBy"] = "anna";
+
+        var whole = await ConvertAsync("whole", null);
+        var continued = await ConvertAsync("interrupted", whole.Alert);
+
+        Assert.Equal("anna", (string?)JsonNode.Parse(continued.Alert)!["acknowledgedBy"]);
+        Assert.Equal(whole, continued);
+
+        // Each conversion is one event, so a killed process leaves the first ones.
+        async Task<(string Alert, string Incident)> ConvertAsync(string folder, string? convertedAlert)
+        {
+            await using (var old = await TestServer.StartAsync(data: _folder.File(folder)))
+            {
+                await LoadAsync(old);
+                await AppendAsync(old, "alert.cleared", oldAlert);
+                await AppendAsync(old, "incident.resolved", oldIncident);
+                if (convertedAlert is not null)
+                {
+                    await AppendAsync(old, "alert.converted", JsonNode.Parse(convertedAlert)!.AsObject());
+                }
+            }
+
+            await using var server = await TestServer.StartAsync(data: _folder.File(folder));
+            await LoadAsync(server);
+            return (await ReadConversionAsync(server, "alert"), await ReadConversionAsync(server, "incident"));
+        }
+
+        static async Task<string> ReadConversionAsync(TestServer server, string family)
+        {
+            var rows = await server.Services.GetRequiredService<EventLog>().ReadAfterAsync(0, family, 10, Cancellation);
+            var conversion = Assert.Single(rows, row => row.Event.Type == $"{family}.converted");
+            return JsonNode.Parse(conversion.Event.Data!.Value.GetRawText())!.ToJsonString();
+        }
+    }
+
+    [Fact]
     public async Task An_open_alert_keeps_its_silence_after_its_incident_has_ended_and_the_conversion_is_not_listed()
     {
         var until = new DateTimeOffset(2099, 1, 1, 0, 0, 0, TimeSpan.Zero);

@@ -46,7 +46,7 @@ public sealed class PatrolTests
     }
 
     [Fact]
-    public async Task A_further_error_is_named_and_ends_an_acknowledgement()
+    public async Task A_further_error_has_its_own_alert_and_ends_an_acknowledgement()
     {
         await using var lab = await CheckHarness.StartAsync();
         await WriteAsync(lab.Simulator, Hang, times: 3);
@@ -62,7 +62,9 @@ public sealed class PatrolTests
         await WriteAsync(lab.Simulator, Hang.Replace("eno1", "eno2", StringComparison.Ordinal), times: 3);
         await ReconcileAsync();
         Assert.Null(alerts.FindActive(id)!.AcknowledgedBy);
-        Assert.Contains(alerts.FindActive(id)!.Evidence, item => item.Value.Contains("eno2", StringComparison.Ordinal));
+        var further = Assert.Single(alerts.Active, alert => alert.Id != id);
+        Assert.Equal((id, true), (further.ProblemId, further.IsFurtherFault));
+        Assert.Contains(further.Evidence, item => item.Value.Contains("eno2", StringComparison.Ordinal));
 
         async Task ReconcileAsync() =>
             await lab.Get<AlertReconciler>()
@@ -86,10 +88,10 @@ public sealed class PatrolTests
         await WriteAsync(lab.Simulator, "Write-error on swap-device (251:0:16318728)", times: 3);
         await PatrolAsync(lab);
 
-        var alert = Assert.Single(await PatrolAsync(lab));
-        Assert.Contains("Swap cannot be written", alert.Summary, StringComparison.Ordinal);
-        Assert.Contains(alert.Evidence, item => item.Value.Contains("sda1", StringComparison.Ordinal));
-        Assert.Contains(alert.Evidence, item => item.Value.Contains("sdb1", StringComparison.Ordinal));
+        var alerts = await PatrolAsync(lab);
+        Assert.Single(alerts, alert => alert.Summary.Contains("Swap cannot be written", StringComparison.Ordinal));
+        Assert.Single(alerts, alert => alert.Evidence[0].Value.Contains("sda1", StringComparison.Ordinal));
+        Assert.Single(alerts, alert => alert.Evidence[0].Value.Contains("sdb1", StringComparison.Ordinal));
     }
 
     [Theory]
