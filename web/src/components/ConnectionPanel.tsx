@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import type { IntegrationTestResult } from '../contract/rest.gen.ts'
+import type { Version } from '../lib/api/versions.ts'
 import { IntegrationRow } from './IntegrationRow.tsx'
 import { Panel } from './layout/Panel.tsx'
 import { RemoveDialog } from './overlays/RemoveDialog.tsx'
@@ -30,7 +31,8 @@ interface Props {
   /** What happens without the connection. */
   readonly removalText: string
   readonly test: () => Promise<IntegrationTestResult>
-  readonly remove: () => Promise<unknown>
+  readonly version: Version
+  readonly remove: (version: Version) => Promise<unknown>
   readonly renderForm: (onDone: () => void, onCancel: () => void) => ReactNode
 
   /** Called after every test and change. */
@@ -101,6 +103,7 @@ export function ConnectionPanel({ title, connection, connectLabel, test, onChang
         <RemoveDialog
           title={`Remove ${connection.name}?`}
           confirmLabel="Remove connection"
+          version={props.version}
           remove={props.remove}
           onDone={finish}
           onClose={close}

@@ -25,4 +25,8 @@ export interface ProblemDetails {
   readonly fixCommands?: readonly string[]
   /** Sent with `SECOND_FACTOR_REQUIRED`. */
   readonly secondFactor?: SecondFactorPrompt
+  /** Sent with `EDIT_CONFLICT`: the paths of the fields that were changed elsewhere. */
+  readonly changedFields?: readonly string[]
+  /** Sent with `EDIT_CONFLICT`. 0 if the item was deleted. */
+  readonly currentVersion?: number
 }

@@ -13123,6 +13123,7 @@ export interface components {
             readonly monthlyUsd: number;
             readonly dailyFixed: boolean;
             readonly monthlyFixed: boolean;
+            readonly version: number;
         };
         readonly CauseCode: Hubs.CauseCode;
         /** @description Two words shown in the web UI. Saying them next approves one tool call. */
@@ -13244,6 +13245,7 @@ export interface components {
             };
             readonly secrets: readonly string[];
             readonly last: null | components["schemas"]["LastDeliveryAttempt"];
+            readonly version: number;
         };
         /** @description The complete answer to a message. */
         readonly ChatAnswer: {
@@ -13377,6 +13379,7 @@ export interface components {
             readonly checkImages: boolean;
             /** @description Whether viewers can read app logs. */
             readonly logsForViewers: boolean;
+            readonly version: number;
         };
         /** @description A cluster in the list of clusters. */
         readonly ClusterListing: {
@@ -13458,7 +13461,7 @@ export interface components {
         /** @description The address of Home Assistant and a long-lived access token. */
         readonly ConnectHomeRequest: {
             readonly address: string;
-            readonly token: string;
+            readonly token?: null | string;
         };
         /** @description A node as listed in the cluster's membership. */
         readonly ConnectionTestNode: {
@@ -13565,6 +13568,7 @@ export interface components {
             readonly updatedAt: string;
             /** @description Likely mistakes that do not stop the runbook from running, such as a tag that no guest has. */
             readonly warnings?: null | readonly components["schemas"]["RunbookError"][];
+            readonly version: number;
         };
         /** @description A decision on an approval request. `args` replaces the requested arguments. */
         readonly DecisionRequest: {
@@ -14497,6 +14501,7 @@ export interface components {
             readonly address: null | string;
             readonly unit: string;
             readonly settings: components["schemas"]["HomeSettings"];
+            readonly connectionVersion: number;
         };
         /** @description The last reported smart home state. It may be stale while the connection is not online. */
         readonly HomeView: {
@@ -15215,6 +15220,7 @@ export interface components {
             readonly cacheReadPerMillion: null | number;
             /** @description Whether the model reads file content without asking. A local model always does. */
             readonly readsFiles: boolean;
+            readonly version: number;
         };
         /** @description The configured models in fallback order, and the spending caps. */
         readonly ModelsView: {
@@ -15297,6 +15303,7 @@ export interface components {
              * @description When nodes and guests were last evaluated, or null before the first evaluation.
              */
             readonly lastEvaluatedAt: null | string;
+            readonly version: number;
         };
         /** @description A target with its name at the time of the call, as plans and the audit log record it. */
         readonly NamedTarget: {
@@ -15516,6 +15523,7 @@ export interface components {
             readonly settings: components["schemas"]["NotificationSettings"];
             readonly heartbeat: components["schemas"]["HeartbeatView"];
             readonly pushKey: string;
+            readonly settingsVersion: number;
         };
         /**
          * @description Frigate connection settings entered by an administrator. A null password keeps the stored one; an empty password
@@ -15538,6 +15546,7 @@ export interface components {
             readonly hasPassword: boolean;
             readonly fingerprint: null | string;
             readonly broker: null | components["schemas"]["BrokerView"];
+            readonly version: number;
         };
         /** @description A client for an app that cannot register itself. */
         readonly OAuthClientRequest: {
@@ -16199,6 +16208,7 @@ export interface components {
             readonly warnings: readonly string[];
             /** @description Whether some guests are not read yet, so that their stages can be wrong. The next request reads more. */
             readonly isPending: boolean;
+            readonly version: number;
         };
         /**
          * @description A shutdown and the start that undoes it. Each change is saved before it is made, so that any later run can continue
@@ -17256,6 +17266,7 @@ export interface components {
             /** Format: date-time */
             readonly certificateExpiresAt: null | string;
             readonly settings: null | components["schemas"]["ServiceCheckSettings"];
+            readonly version: number;
         };
         /** @enum {string} */
         readonly ServiceCheckKind: "http" | "tcp" | "dns" | "ping" | "systemd" | "docker";
@@ -17699,6 +17710,7 @@ export interface components {
             readonly isWorking: boolean;
             /** @description Why its latest request failed. */
             readonly lastError: null | string;
+            readonly version: number;
         };
         /** @description The speech servers. */
         readonly SpeechServersView: {
@@ -17778,6 +17790,7 @@ export interface components {
             readonly removeCommand: string;
             /** @description Why the stored key cannot be read, or null. */
             readonly error: null | string;
+            readonly version: number;
         };
         /** @description A node's SSH settings and status, for administrators. The address is null if SSH is not configured. */
         readonly SshHostView: {
@@ -18528,6 +18541,7 @@ export interface components {
             readonly cluster: null | string;
             /** @description The nodes that the UPS powers. Empty means all nodes of the cluster. */
             readonly nodes: readonly string[];
+            readonly version?: number;
         };
         readonly UpsConnectionList: {
             readonly items: readonly components["schemas"]["UpsConnection"][];

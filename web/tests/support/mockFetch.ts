@@ -1,16 +1,22 @@
 import { vi } from 'vitest'
 
-type Reply = { readonly status: number; readonly body?: unknown }
+type Reply = { readonly status: number; readonly body?: unknown; readonly etag?: string | undefined }
 
 export interface RecordedRequest {
   readonly method: string
   readonly url: string
   readonly body: unknown
+  readonly ifMatch?: string
 }
 
 export const problemResponse = (status: number, code: string, detail: string): Reply => ({
   status,
   body: { status, code, detail },
+})
+
+export const conflictResponse = (currentVersion: number, ...changedFields: string[]): Reply => ({
+  status: 412,
+  body: { code: 'EDIT_CONFLICT', detail: 'Nothing was saved.', changedFields, currentVersion },
 })
 
 export const getRelativeUrl = ({ url }: Request): string => url.slice(new URL(url).origin.length)
@@ -23,14 +29,16 @@ export function mockFetch(replies: Record<string, Reply | readonly Reply[]>): Re
     const { method } = request
     const url = getRelativeUrl(request)
     const text = await request.text()
-    requests.push({ method, url, body: text ? JSON.parse(text) : null })
+    const ifMatch = request.headers.get('if-match')
+    requests.push({ method, url, body: text ? JSON.parse(text) : null, ...(ifMatch && { ifMatch }) })
     const list = queues.get(`${method} ${url}`)
     const reply = list && list.length > 1 ? list.shift() : list?.[0]
     if (!reply) {
       throw new TypeError(`No mocked reply for ${method} ${url}`)
     }
     const body = reply.body === undefined ? null : JSON.stringify(reply.body)
-    return new Response(body, { status: reply.status, headers: { 'content-type': 'application/json' } })
+    const headers = { 'content-type': 'application/json', ...(reply.etag && { etag: reply.etag }) }
+    return new Response(body, { status: reply.status, headers })
   })
   return requests
 }

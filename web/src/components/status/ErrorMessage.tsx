@@ -1,7 +1,9 @@
 import { CircleAlert } from 'lucide-react'
 import { useEffect, useRef } from 'react'
+import { EditConflict } from '../../lib/api/editConflict.ts'
 import { describeError } from '../../lib/api/errors.ts'
 import { CommandSnippet } from '../CommandSnippet.tsx'
+import { ConflictActions } from './ConflictActions.tsx'
 
 /** Shows an error and the commands that fix it. Renders nothing without an error. */
 export function ErrorMessage({ error }: { readonly error: unknown }) {
@@ -24,6 +26,7 @@ export function ErrorMessage({ error }: { readonly error: unknown }) {
         {description.message}
       </p>
       <CommandSnippet commands={description.commands} />
+      {error instanceof EditConflict && <ConflictActions conflict={error} />}
     </div>
   )
 }

@@ -1,6 +1,5 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { useState } from 'react'
 import { Checkbox } from '../../components/forms/Checkbox.tsx'
 import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
@@ -8,14 +7,16 @@ import { Select } from '../../components/forms/Select.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { Badge } from '../../components/status/Badge.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
-import type { ClusterAppDiscovery } from '../../contract/rest.gen.ts'
+import type { AppDiscoveryRequest, AppDiscoveryStatus, ClusterAppDiscovery } from '../../contract/rest.gen.ts'
+import { useSettingsForm } from '../../hooks/useSettingsForm.ts'
+import { refetchQuery, setQueryData } from '../../lib/api/queryClient.ts'
 import { formatCount } from '../../lib/format.ts'
 import { scopedPath } from '../../lib/routing/paths.ts'
 import { useClusterListStore } from '../clusters/clusterListStore.ts'
 import { NoClusters } from '../clusters/NoClusters.tsx'
 import { SchemaFields } from '../tools/SchemaFields.tsx'
 import { type JsonSchema, toFormValues, toToolArguments } from '../tools/schema.ts'
-import { APP_SETTINGS_KEY, getAppSettings, saveAppSettings } from './api.ts'
+import { appSettingsQuery, saveAppSettings } from './api.ts'
 import { DiscoveryDetails } from './DiscoveryDetails.tsx'
 import { describeVmInterval } from './DiscoveryNotices.tsx'
 import { DISCOVERED_CLUSTERS_KEY } from './useDiscoveredClusters.ts'
@@ -30,7 +31,7 @@ const SELECTOR_SCHEMA: JsonSchema = {
 }
 
 export default function AppSettings() {
-  const settings = useQuery({ queryKey: APP_SETTINGS_KEY, queryFn: getAppSettings })
+  const settings = useQuery(appSettingsQuery)
   return (
     <QueryBoundary subject="app settings" query={settings}>
       {(status) => (
@@ -49,52 +50,75 @@ export default function AppSettings() {
   )
 }
 
+const LABELS = {
+  settings: '',
+  enabled: 'Discover apps',
+  selector: 'Guests',
+  usesSelector: 'Only selected guests',
+  intervalMinutes: 'Interval',
+  checkImages: 'Check for image updates',
+  logsForViewers: 'App logs for viewers',
+}
+
+const toValues = (saved: ClusterAppDiscovery) => ({
+  enabled: saved.enabled,
+  usesSelector: saved.selector !== null,
+  selector: toFormValues(SELECTOR_SCHEMA, saved.selector ?? {}),
+  intervalMinutes: String(saved.intervalMinutes),
+  checkImages: saved.checkImages,
+  logsForViewers: saved.logsForViewers,
+})
+
+function toRequest(values: ReturnType<typeof toValues>, loaded: ClusterAppDiscovery): AppDiscoveryRequest {
+  const { cluster, selector, intervalMinutes } = loaded
+  const { enabled, checkImages, logsForViewers } = values
+  // The hidden fields must not keep discovery from being turned off.
+  if (!enabled) {
+    return { cluster, enabled, selector, intervalMinutes, checkImages }
+  }
+  return {
+    cluster,
+    enabled,
+    selector: values.usesSelector ? toToolArguments(SELECTOR_SCHEMA, values.selector) : null,
+    intervalMinutes: Number(values.intervalMinutes),
+    checkImages,
+    logsForViewers,
+  }
+}
+
 function ClusterForm({ saved }: { readonly saved: ClusterAppDiscovery }) {
   const { cluster } = saved
   const client = useQueryClient()
   const name = useClusterListStore(({ list }) => list?.find(({ key }) => key === cluster)?.name ?? cluster)
-  const [enabled, setEnabled] = useState(saved.enabled)
-  const [usesSelector, setUsesSelector] = useState(saved.selector !== null)
-  const [selector, setSelector] = useState(() => toFormValues(SELECTOR_SCHEMA, saved.selector ?? {}))
-  const [minutes, setMinutes] = useState(String(saved.intervalMinutes))
-  const [checkImages, setCheckImages] = useState(saved.checkImages)
-  const [logsForViewers, setLogsForViewers] = useState(saved.logsForViewers)
-  const save = useMutation({
-    mutationFn: saveAppSettings,
-    onSuccess: (status) => {
-      client.setQueryData(APP_SETTINGS_KEY, status)
-      void client.invalidateQueries({ queryKey: [DISCOVERED_CLUSTERS_KEY] })
+  const findCluster = ({ clusters }: AppDiscoveryStatus) =>
+    clusters.find((other) => other.cluster === cluster)
+  const form = useSettingsForm({
+    stored: saved,
+    toValues,
+    save: async (values, loaded) => {
+      const status = await saveAppSettings(toRequest(values, loaded), loaded.version)
+      return findCluster(setQueryData(appSettingsQuery, status)) ?? loaded
     },
+    reload: async () => findCluster(await refetchQuery(appSettingsQuery)),
+    onSaved: () => void client.invalidateQueries({ queryKey: [DISCOVERED_CLUSTERS_KEY] }),
+    labels: LABELS,
   })
-  // The hidden fields must not keep discovery from being turned off.
-  const submit = () =>
-    save.mutate(
-      enabled
-        ? {
-            cluster,
-            enabled,
-            selector: usesSelector ? toToolArguments(SELECTOR_SCHEMA, selector) : null,
-            intervalMinutes: Number(minutes),
-            checkImages,
-            logsForViewers,
-          }
-        : { cluster, enabled, selector: saved.selector, intervalMinutes: saved.intervalMinutes, checkImages },
-    )
+  const { enabled, usesSelector, selector, intervalMinutes, checkImages, logsForViewers } = form.values
   return (
     <Panel title={`Apps in ${name}`}>
-      <SavedState saved={saved} isJustSaved={save.isSuccess} />
+      <SavedState saved={saved} isJustSaved={form.isSaved} />
       <Form
         submitLabel="Save settings"
         busyLabel="Saving…"
-        busy={save.isPending}
-        error={save.error}
-        onSubmit={submit}
+        busy={form.isSaving}
+        error={form.error}
+        onSubmit={() => form.submit()}
       >
         <Checkbox
           label="Discover apps"
           hint="Runs a read-only script as root in the guests."
           checked={enabled}
-          onChange={setEnabled}
+          onChange={(checked) => form.update({ enabled: checked })}
         />
         {enabled && (
           <>
@@ -106,10 +130,14 @@ function ClusterForm({ saved }: { readonly saved: ClusterAppDiscovery }) {
                 ['selector', 'Guests by node, tag, pool or name'],
               ]}
               hint={usesSelector ? 'A guest must match every field that you fill in.' : undefined}
-              onChange={(value) => setUsesSelector(value === 'selector')}
+              onChange={(value) => form.update({ usesSelector: value === 'selector' })}
             />
             {usesSelector && (
-              <SchemaFields schema={SELECTOR_SCHEMA} values={selector} onChange={setSelector} />
+              <SchemaFields
+                schema={SELECTOR_SCHEMA}
+                values={selector}
+                onChange={(values) => form.update({ selector: values })}
+              />
             )}
             <Field
               label="Interval (minutes)"
@@ -117,14 +145,14 @@ function ClusterForm({ saved }: { readonly saved: ClusterAppDiscovery }) {
               required
               min={1}
               max={60}
-              value={minutes}
-              onChange={(event) => setMinutes(event.target.value)}
+              value={intervalMinutes}
+              onChange={(event) => form.update({ intervalMinutes: event.target.value })}
             />
             <Checkbox
               label="Check for image updates"
               hint="Sends the name and tag of each image to its registry, such as Docker Hub."
               checked={checkImages}
-              onChange={setCheckImages}
+              onChange={(checked) => form.update({ checkImages: checked })}
             />
             <Checkbox
               label="Require the operator role for app logs"
@@ -135,7 +163,7 @@ function ClusterForm({ saved }: { readonly saved: ClusterAppDiscovery }) {
                 </>
               }
               checked={!logsForViewers}
-              onChange={(required) => setLogsForViewers(!required)}
+              onChange={(required) => form.update({ logsForViewers: !required })}
             />
           </>
         )}

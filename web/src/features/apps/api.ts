@@ -1,12 +1,12 @@
 import type { AppDiscoveryRequest, AppDiscoveryStatus, AppItem, AppList } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/api/request.ts'
+import type { Version } from '../../lib/api/versions.ts'
 import { callReadOnlyTool } from '../actions/readApi.ts'
 
 /** The server gives a guest 75 s. */
 const REFRESH_TIMEOUT_MS = 90_000
 
 export const APPS_KEY = 'apps'
-export const APP_SETTINGS_KEY = ['app-settings', '']
 
 /** An empty `cluster` means all clusters, and a null `vmid` all guests. */
 export const getApps = (cluster: string, vmid: number | null): Promise<AppList> =>
@@ -15,10 +15,13 @@ export const getApps = (cluster: string, vmid: number | null): Promise<AppList> 
 export const refreshApps = (cluster: string, vmid: number): Promise<AppList> =>
   api.post('/api/apps/refresh', { body: { cluster, vmid }, timeoutMs: REFRESH_TIMEOUT_MS })
 
-export const getAppSettings = (): Promise<AppDiscoveryStatus> => api.get('/api/apps/settings')
+export const appSettingsQuery = {
+  queryKey: ['app-settings', ''],
+  queryFn: (): Promise<AppDiscoveryStatus> => api.get('/api/apps/settings'),
+}
 
-export const saveAppSettings = (body: AppDiscoveryRequest): Promise<AppDiscoveryStatus> =>
-  api.put('/api/apps/settings', { body })
+export const saveAppSettings = (body: AppDiscoveryRequest, version: Version): Promise<AppDiscoveryStatus> =>
+  api.put('/api/apps/settings', { body, version })
 
 /** The result of `get_app_logs`. */
 interface AppLog {

@@ -8,6 +8,7 @@ import type {
   WallTokenView,
 } from '../../contract/rest.gen.ts'
 import { api, confirmingApi } from '../../lib/api/request.ts'
+import type { Version, Versioned } from '../../lib/api/versions.ts'
 
 export const getSessions = (all: boolean): Promise<readonly SessionView[]> =>
   api.get('/api/auth/sessions', { query: { all: all ? true : null } })
@@ -24,10 +25,13 @@ export const changePassword = (current: string, next: string, keepAccess: boolea
 export const confirmPassword = (password: string): Promise<void> =>
   api.post('/api/auth/confirm', { body: { password } })
 
-export const getSignInPolicy = (): Promise<SignInPolicy> => api.get('/api/auth/sign-in-policy')
+export const signInPolicyQuery = {
+  queryKey: ['sign-in-policy'],
+  queryFn: (): Promise<Versioned<SignInPolicy>> => api.getVersioned('/api/auth/sign-in-policy'),
+}
 
-export const setSignInPolicy = (body: SignInPolicy): Promise<SignInPolicy> =>
-  confirmingApi('change this setting').put('/api/auth/sign-in-policy', { body })
+export const setSignInPolicy = (body: SignInPolicy, version: Version): Promise<Versioned<SignInPolicy>> =>
+  confirmingApi('change this setting').putVersioned('/api/auth/sign-in-policy', { body, version })
 
 export const getUsers = (): Promise<readonly UserView[]> => api.get('/api/users')
 

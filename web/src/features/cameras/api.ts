@@ -8,6 +8,7 @@ import type {
   IntegrationTestResult,
 } from '../../contract/rest.gen.ts'
 import { api, fetchMedia } from '../../lib/api/request.ts'
+import type { Version, Versioned } from '../../lib/api/versions.ts'
 
 /** Testing Frigate and its broker can take a while. */
 const CONNECT_TIMEOUT_MS = 45_000
@@ -55,15 +56,20 @@ export const openLiveStream = (path: string, signal: AbortSignal): Promise<Respo
 /** Loads an image that has no signed URL. */
 export const getImage = async (path: string): Promise<Blob> => (await fetchMedia(path)).blob()
 
-export const getCameraSettings = (): Promise<CameraSettingsView> => api.get('/api/cameras/settings')
+/** The result has the version of the rules. The connection has its own. */
+export const cameraSettingsQuery = {
+  queryKey: ['cameraSettings'],
+  queryFn: (): Promise<Versioned<CameraSettingsView>> => api.getVersioned('/api/cameras/settings'),
+}
 
-export const updateNvr = (nvr: NvrDraft): Promise<void> =>
-  api.put('/api/cameras/settings/nvr', { body: nvr, timeoutMs: CONNECT_TIMEOUT_MS })
+export const updateNvr = (nvr: NvrDraft, version: Version): Promise<void> =>
+  api.put('/api/cameras/settings/nvr', { body: nvr, version, timeoutMs: CONNECT_TIMEOUT_MS })
 
 export const testNvr = (): Promise<IntegrationTestResult> =>
   api.post('/api/cameras/settings/nvr/test', { timeoutMs: CONNECT_TIMEOUT_MS })
 
-export const deleteNvr = (): Promise<void> => api.delete('/api/cameras/settings/nvr')
+export const deleteNvr = (version: Version): Promise<void> =>
+  api.delete('/api/cameras/settings/nvr', { version })
 
-export const updateCameraRules = (rules: CameraRules): Promise<void> =>
-  api.put('/api/cameras/settings/rules', { body: rules })
+export const updateCameraRules = (rules: CameraRules, version: Version): Promise<void> =>
+  api.put('/api/cameras/settings/rules', { body: rules, version })

@@ -11,6 +11,7 @@ import type {
 } from '../../contract/rest.gen.ts'
 import { ApiError } from '../../lib/api/http.ts'
 import { api } from '../../lib/api/request.ts'
+import type { Version, Versioned } from '../../lib/api/versions.ts'
 
 /** The server contacts the nodes in turn, each with its own timeout. */
 const CONNECT_TIMEOUT_MS = 60_000
@@ -43,8 +44,11 @@ export const getClusters = (): Promise<readonly ClusterListing[]> => api.get('/a
 
 export const getClusterHealth = (): Promise<HealthPage> => api.get('/api/monitor/health')
 
-export const getClusterSettings = (key: string): Promise<ClusterSettings> =>
-  api.get('/api/clusters/{key}/settings', { path: { key } })
+export const clusterSettingsQuery = (key: string) => ({
+  queryKey: ['clusterSettings', key],
+  queryFn: (): Promise<Versioned<ClusterSettings>> =>
+    api.getVersioned('/api/clusters/{key}/settings', { path: { key } }),
+})
 
 export const probeCluster = (address: string): Promise<ProbeResponse> =>
   api.post('/api/clusters/probe', { body: { address }, timeoutMs: CONNECT_TIMEOUT_MS })
@@ -55,8 +59,13 @@ export const testClusterConnection = (credentials: ClusterCredentials): Promise<
 export const addCluster = (cluster: NewCluster): Promise<ClusterListing> =>
   api.post('/api/clusters', { body: cluster, timeoutMs: CONNECT_TIMEOUT_MS })
 
-export const updateCluster = (key: string, change: ClusterUpdate): Promise<ClusterSettings> =>
-  api.patch('/api/clusters/{key}', { path: { key }, body: change, timeoutMs: CONNECT_TIMEOUT_MS })
+/** Pausing needs no version. */
+export const updateCluster = (
+  key: string,
+  change: ClusterUpdate,
+  version?: Version,
+): Promise<ClusterSettings> =>
+  api.patch('/api/clusters/{key}', { path: { key }, body: change, version, timeoutMs: CONNECT_TIMEOUT_MS })
 
 export const getClusterRemoval = (key: string): Promise<ClusterRemoval> =>
   api.get('/api/clusters/{key}/removal', { path: { key } })

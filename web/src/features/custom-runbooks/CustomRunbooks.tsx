@@ -9,7 +9,7 @@ import type { CustomRunbookView } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import { useHasRole } from '../auth/store.ts'
 import { useLiveQuery } from '../events/useLiveQuery.ts'
-import { deleteRunbook, getCustomRunbooks } from './api.ts'
+import { customRunbooksQuery, deleteRunbook } from './api.ts'
 import { RunbookEditorDialog } from './RunbookEditorDialog.tsx'
 import { RunbookWarnings } from './RunbookWarnings.tsx'
 import { formatSteps, NEW_RUNBOOK } from './runbookText.ts'
@@ -20,9 +20,10 @@ import './custom-runbooks.css'
 export function CustomRunbooks() {
   const isAdmin = useHasRole('admin')
   const [isCreating, setCreating] = useState(false)
+  // The editor is not part of a row, which disappears if the runbook is deleted elsewhere.
+  const [edited, setEdited] = useState<CustomRunbookView | null>(null)
   const runbooks = useLiveQuery({
-    queryKey: ['customRunbooks'],
-    queryFn: getCustomRunbooks,
+    ...customRunbooksQuery,
     cluster: '',
     refreshOn: ['monitor.runbook'],
   })
@@ -42,7 +43,12 @@ export function CustomRunbooks() {
           ) : (
             <ul>
               {items.map((runbook) => (
-                <CustomRunbookRow key={runbook.name} runbook={runbook} canEdit={isAdmin} />
+                <CustomRunbookRow
+                  key={runbook.name}
+                  runbook={runbook}
+                  canEdit={isAdmin}
+                  onEdit={() => setEdited(runbook)}
+                />
               ))}
             </ul>
           )
@@ -51,6 +57,14 @@ export function CustomRunbooks() {
       {isCreating && (
         <RunbookEditorDialog name={null} initialYaml={NEW_RUNBOOK} onClose={() => setCreating(false)} />
       )}
+      {edited && (
+        <RunbookEditorDialog
+          name={edited.name}
+          initialYaml={edited.yaml}
+          version={edited.version}
+          onClose={() => setEdited(null)}
+        />
+      )}
     </Panel>
   )
 }
@@ -58,14 +72,15 @@ export function CustomRunbooks() {
 function CustomRunbookRow({
   runbook,
   canEdit,
+  onEdit,
 }: {
   readonly runbook: CustomRunbookView
   readonly canEdit: boolean
+  readonly onEdit: () => void
 }) {
   const { name, yaml, steps, errors, updatedBy, updatedAt } = runbook
-  const [dialog, setDialog] = useState<'edit' | 'delete' | null>(null)
+  const [isDeleting, setDeleting] = useState(false)
   const remove = useMutation({ mutationFn: () => deleteRunbook(name), onSuccess: useRefreshRunbooks() })
-  const closeDialog = () => setDialog(null)
   return (
     <li className="problem">
       <div className="problem-text">
@@ -87,21 +102,20 @@ function CustomRunbookRow({
       </div>
       {canEdit && (
         <div className="inline">
-          <button type="button" className="btn" aria-label={`Edit ${name}`} onClick={() => setDialog('edit')}>
+          <button type="button" className="btn" aria-label={`Edit ${name}`} onClick={onEdit}>
             Edit…
           </button>
           <button
             type="button"
             className="btn"
             aria-label={`Delete ${name}`}
-            onClick={() => setDialog('delete')}
+            onClick={() => setDeleting(true)}
           >
             Delete…
           </button>
         </div>
       )}
-      {dialog === 'edit' && <RunbookEditorDialog name={name} initialYaml={yaml} onClose={closeDialog} />}
-      {dialog === 'delete' && (
+      {isDeleting && (
         <ConfirmDialog
           title={`Delete ${name}?`}
           confirmLabel="Delete runbook"
@@ -109,7 +123,7 @@ function CustomRunbookRow({
           busy={remove.isPending}
           error={remove.error}
           onConfirm={() => remove.mutate()}
-          onClose={closeDialog}
+          onClose={() => setDeleting(false)}
         >
           <p>The runbook is deleted for all clusters. A run in progress stops after its current step.</p>
         </ConfirmDialog>

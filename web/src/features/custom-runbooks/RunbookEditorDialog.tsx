@@ -1,11 +1,15 @@
-import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { CodeEditor } from '../../components/forms/CodeEditor.tsx'
 import { Form } from '../../components/forms/Form.tsx'
 import { ConfirmDialog, TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import { useDebouncedValue } from '../../hooks/useDebouncedValue.ts'
-import { createRunbook, previewRunbook, updateRunbook } from './api.ts'
+import { useSettingsForm } from '../../hooks/useSettingsForm.ts'
+import { EditConflict } from '../../lib/api/editConflict.ts'
+import { refetchQuery } from '../../lib/api/queryClient.ts'
+import type { Version } from '../../lib/api/versions.ts'
+import { createRunbook, customRunbooksQuery, previewRunbook, updateRunbook } from './api.ts'
 import { PastIncidents } from './PastIncidents.tsx'
 import { RunbookWarnings } from './RunbookWarnings.tsx'
 import { formatSteps } from './runbookText.ts'
@@ -18,15 +22,30 @@ interface Props {
   /** The runbook to change, or null to create one. */
   readonly name: string | null
   readonly initialYaml: string
+  /** The version of the runbook to change. */
+  readonly version?: Version
   readonly onClose: () => void
 }
 
-export function RunbookEditorDialog({ name, initialYaml, onClose }: Props) {
-  // A text area reports LF line endings, which the line offsets rely on.
-  const [original] = useState(initialYaml.replaceAll('\r\n', '\n'))
-  const [yaml, setYaml] = useState(original)
+export function RunbookEditorDialog({ name, initialYaml, version, onClose }: Props) {
+  const [opened] = useState({ yaml: initialYaml, version })
   const [isDiscarding, setDiscarding] = useState(false)
   const refresh = useRefreshRunbooks()
+  const form = useSettingsForm({
+    stored: opened,
+    // A text area reports LF line endings, which the line offsets rely on.
+    toValues: (stored) => ({ yaml: stored.yaml.replaceAll('\r\n', '\n') }),
+    save: async (values, loaded) => {
+      await (name === null ? createRunbook(values.yaml) : updateRunbook(name, values.yaml, loaded.version))
+    },
+    reload: async () => (await refetchQuery(customRunbooksQuery)).find((runbook) => runbook.name === name),
+    onSaved: async () => {
+      await refresh()
+      onClose()
+    },
+    labels: { yaml: 'Runbook YAML' },
+  })
+  const { yaml } = form.values
   const previewedYaml = useDebouncedValue(yaml, PREVIEW_DELAY_MS)
   const isEmpty = previewedYaml.trim() === ''
   const preview = useQuery({
@@ -37,26 +56,19 @@ export function RunbookEditorDialog({ name, initialYaml, onClose }: Props) {
     gcTime: 0,
     refetchOnWindowFocus: false,
   })
-  const save = useMutation({
-    mutationFn: () => (name === null ? createRunbook(yaml) : updateRunbook(name, yaml)),
-    onSuccess: async () => {
-      await refresh()
-      onClose()
-    },
-  })
   const result = isEmpty ? undefined : preview.data
   const errors = result?.errors ?? []
-  const close = () => (yaml === original ? onClose() : setDiscarding(true))
+  const close = () => (form.isChanged ? setDiscarding(true) : onClose())
   return (
     <TitledDialog title={name === null ? 'Create runbook' : `Edit ${name}`} wide onClose={close}>
       <Form
         wide
         submitLabel="Save runbook"
         busyLabel="Saving…"
-        busy={save.isPending}
+        busy={form.isSaving}
         canSubmit={!isEmpty && errors.length === 0}
-        error={save.error}
-        onSubmit={() => save.mutate()}
+        error={form.error}
+        onSubmit={() => form.submit()}
         onCancel={close}
       >
         <p className="dim">
@@ -68,8 +80,11 @@ export function RunbookEditorDialog({ name, initialYaml, onClose }: Props) {
           value={yaml}
           errors={errors}
           onChange={(text) => {
-            save.reset()
-            setYaml(text)
+            // A conflict stays, so that the user can copy the other change from it.
+            if (!(form.error instanceof EditConflict)) {
+              form.clearError()
+            }
+            form.update({ yaml: text })
           }}
         />
         <ErrorMessage error={preview.error} />

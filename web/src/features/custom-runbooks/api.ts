@@ -1,13 +1,17 @@
 import type { CustomRunbookView, RunbookDraft, RunbookPreview } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/api/request.ts'
+import type { Version } from '../../lib/api/versions.ts'
 
-export const getCustomRunbooks = (): Promise<readonly CustomRunbookView[]> => api.get('/api/custom-runbooks')
+export const customRunbooksQuery = {
+  queryKey: ['customRunbooks'],
+  queryFn: (): Promise<readonly CustomRunbookView[]> => api.get('/api/custom-runbooks'),
+}
 
 export const createRunbook = (yaml: string): Promise<CustomRunbookView> =>
   api.post('/api/custom-runbooks', { body: { yaml } })
 
-export const updateRunbook = (name: string, yaml: string): Promise<CustomRunbookView> =>
-  api.put('/api/custom-runbooks/{name}', { path: { name }, body: { yaml } })
+export const updateRunbook = (name: string, yaml: string, version: Version): Promise<CustomRunbookView> =>
+  api.put('/api/custom-runbooks/{name}', { path: { name }, body: { yaml }, version })
 
 export const deleteRunbook = (name: string): Promise<void> =>
   api.delete('/api/custom-runbooks/{name}', { path: { name } })

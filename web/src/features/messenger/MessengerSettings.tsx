@@ -1,5 +1,4 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import { useState } from 'react'
+import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query'
 import { Form } from '../../components/forms/Form.tsx'
 import { Select } from '../../components/forms/Select.tsx'
 import { Switch } from '../../components/forms/Switch.tsx'
@@ -7,7 +6,10 @@ import { Panel } from '../../components/layout/Panel.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import { StatusIcon } from '../../components/status/StatusIcon.tsx'
 import type { MessengerSettingsView } from '../../contract/rest.gen.ts'
-import { getNotifications } from '../notifications/api.ts'
+import { useSettingsForm } from '../../hooks/useSettingsForm.ts'
+import { refetchQuery } from '../../lib/api/queryClient.ts'
+import type { Versioned } from '../../lib/api/versions.ts'
+import { notificationsQuery } from '../notifications/api.ts'
 import { ChannelList } from '../notifications/ChannelList.tsx'
 import { getSettings, MESSENGER_KEY, saveSettings } from './api.ts'
 import { LinkList } from './LinkList.tsx'
@@ -26,7 +28,7 @@ const TELEGRAM_CHANNELS = {
 
 /** The whole setup: the bot, which is a notification channel, and the two-way chat that uses it. */
 export default function MessengerSettings() {
-  const notifications = useQuery({ queryKey: ['notifications'], queryFn: getNotifications })
+  const notifications = useQuery(notificationsQuery)
   return (
     <QueryBoundary subject="Telegram settings" query={notifications}>
       {(view) => (
@@ -44,10 +46,14 @@ export default function MessengerSettings() {
 }
 
 function TwoWayChat({ channelIds }: { readonly channelIds: readonly number[] }) {
-  const settings = useQuery({
+  const query = {
     // The settings list the bots, so they are loaded again when one is added or removed.
     queryKey: [MESSENGER_KEY, 'settings', channelIds],
     queryFn: getSettings,
+  }
+  const settings = useQuery({
+    ...query,
+    placeholderData: keepPreviousData,
     staleTime: 0,
     refetchInterval: ({ state }) => (state.data?.enabled ? STATUS_INTERVAL_MS : false),
   })
@@ -60,10 +66,7 @@ function TwoWayChat({ channelIds }: { readonly channelIds: readonly number[] }) 
               <div className="stack">
                 <PrivacyStatement />
                 <Status view={view} />
-                <SettingsForm
-                  key={`${view.enabled} ${view.channelId} ${view.allowRedApprovals}`}
-                  view={view}
-                />
+                <SettingsForm view={view} reload={() => refetchQuery(query)} />
               </div>
             </Panel>
           )}
@@ -90,30 +93,47 @@ function Status({ view }: { readonly view: MessengerSettingsView }) {
   )
 }
 
-function SettingsForm({ view }: { readonly view: MessengerSettingsView }) {
+interface FormProps {
+  readonly view: Versioned<MessengerSettingsView>
+  readonly reload: () => Promise<Versioned<MessengerSettingsView>>
+}
+
+const LABELS = {
+  enabled: 'Chat with linked users',
+  channelId: 'Bot',
+  allowRedApprovals: 'Approve changes in Telegram',
+}
+
+function SettingsForm({ view, reload }: FormProps) {
   const queryClient = useQueryClient()
-  const initialChannel = view.channels.find(({ id }) => id === view.channelId) ?? view.channels[0]
-  const [enabled, setEnabled] = useState(view.enabled)
-  const [channelId, setChannelId] = useState(initialChannel?.id ?? null)
-  const [allowRedApprovals, setAllowRedApprovals] = useState(view.allowRedApprovals)
-  const save = useMutation({
-    mutationFn: () => saveSettings({ enabled, channelId, allowRedApprovals: enabled && allowRedApprovals }),
-    onSuccess: () => queryClient.invalidateQueries({ queryKey: [MESSENGER_KEY] }),
+  const form = useSettingsForm({
+    stored: view,
+    toValues: ({ enabled, channels, channelId, allowRedApprovals }) => ({
+      enabled,
+      channelId: (channels.find(({ id }) => id === channelId) ?? channels[0])?.id ?? null,
+      allowRedApprovals,
+    }),
+    save: (values, { version }) =>
+      saveSettings({ ...values, allowRedApprovals: values.enabled && values.allowRedApprovals }, version),
+    reload,
+    onSaved: () => queryClient.invalidateQueries({ queryKey: [MESSENGER_KEY] }),
+    labels: LABELS,
   })
+  const { enabled, channelId, allowRedApprovals } = form.values
   return (
     <Form
       submitLabel="Save settings"
       busyLabel="Saving…"
-      busy={save.isPending}
+      busy={form.isSaving}
       canSubmit={enabled || view.enabled}
-      error={save.error}
-      onSubmit={() => save.mutate()}
+      error={form.error}
+      onSubmit={() => form.submit()}
     >
       <Switch
         label="Chat with linked users in Telegram"
         description="No other program may use the bot."
         checked={enabled}
-        onChange={setEnabled}
+        onChange={(checked) => form.update({ enabled: checked })}
       />
       {view.channels.length > 1 && (
         <Select
@@ -122,7 +142,7 @@ function SettingsForm({ view }: { readonly view: MessengerSettingsView }) {
           value={String(channelId ?? '')}
           options={view.channels.map(({ id, name }) => ({ value: String(id), label: name }))}
           disabled={!enabled}
-          onChange={(value) => setChannelId(Number(value))}
+          onChange={(value) => form.update({ channelId: Number(value) })}
         />
       )}
       <Switch
@@ -130,7 +150,7 @@ function SettingsForm({ view }: { readonly view: MessengerSettingsView }) {
         description="Anyone with access to a linked operator’s Telegram account can then stop, change and restore guests. Deleting a guest and actions that need the passphrase stay in the dashboard."
         checked={enabled && allowRedApprovals}
         disabled={!enabled}
-        onChange={setAllowRedApprovals}
+        onChange={(checked) => form.update({ allowRedApprovals: checked })}
       />
     </Form>
   )

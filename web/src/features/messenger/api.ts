@@ -6,6 +6,7 @@ import type {
   MessengerSettingsView,
 } from '../../contract/rest.gen.ts'
 import { api, confirmingApi } from '../../lib/api/request.ts'
+import type { Version, Versioned } from '../../lib/api/versions.ts'
 
 /** The first part of every query key of this feature. */
 export const MESSENGER_KEY = 'messenger'
@@ -13,11 +14,16 @@ export const MESSENGER_KEY = 'messenger'
 /** Turning the chat on waits for Telegram. */
 const SAVE_TIMEOUT_MS = 30_000
 
-export const getSettings = (): Promise<MessengerSettingsView> => api.get('/api/messenger/settings')
+export const getSettings = (): Promise<Versioned<MessengerSettingsView>> =>
+  api.getVersioned('/api/messenger/settings')
 
-export const saveSettings = (body: MessengerSettingsRequest): Promise<MessengerSettingsView> =>
-  confirmingApi('change the Telegram settings').put('/api/messenger/settings', {
+export const saveSettings = (
+  body: MessengerSettingsRequest,
+  version: Version,
+): Promise<Versioned<MessengerSettingsView>> =>
+  confirmingApi('change the Telegram settings').putVersioned('/api/messenger/settings', {
     body,
+    version,
     timeoutMs: SAVE_TIMEOUT_MS,
   })
 

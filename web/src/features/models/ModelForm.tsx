@@ -1,16 +1,18 @@
-import { useMutation } from '@tanstack/react-query'
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import { Checkbox } from '../../components/forms/Checkbox.tsx'
 import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
+import { SecretField } from '../../components/forms/SecretField.tsx'
 import { Select } from '../../components/forms/Select.tsx'
 import { Details } from '../../components/layout/Details.tsx'
 import type { ModelsView, ModelView, ProviderPresetView } from '../../contract/rest.gen.ts'
+import { useSettingsForm } from '../../hooks/useSettingsForm.ts'
 import { describeError } from '../../lib/api/errors.ts'
+import { refetchQuery } from '../../lib/api/queryClient.ts'
 import { AdvancedModelFields } from './AdvancedModelFields.tsx'
-import { addModel, updateModel } from './api.ts'
+import { addModel, modelsQuery, updateModel } from './api.ts'
 import { ModelPicker } from './ModelPicker.tsx'
-import { createModelFormValues, type ModelFormValues, toModelRequest } from './modelFormValues.ts'
+import { createModelFormValues, toModelRequest } from './modelFormValues.ts'
 
 interface Props {
   readonly view: ModelsView
@@ -28,29 +30,47 @@ interface Props {
 const BACKGROUND_HINT =
   'The model may receive logs, configuration and command output for automatic investigations, summaries and standing requests.'
 
+const LABELS = {
+  key: 'API key',
+  workspaceId: 'Workspace ID',
+  background: 'Allow background work',
+  hide: 'Hide names',
+  inputPerMillion: 'Input price',
+  outputPerMillion: 'Output price',
+  cacheReadPerMillion: 'Cached input price',
+}
+
 /** Adds or changes a model. The server tests the model before saving it. */
 export function ModelForm({ view, existing = null, children, prepare, onDone, ...navigation }: Props) {
   const hasClaude = view.models.some(({ kind }) => kind === 'claude')
   const providers = view.providers.filter(({ id, kind }) =>
     existing ? id === existing.provider : kind !== 'claude' || !hasClaude,
   )
-  const createDraft = (id?: string) => {
+  const createDraft = (model: ModelView | null, id?: string) => {
     const preset = providers.find((candidate) => candidate.id === id) ?? (providers[0] as ProviderPresetView)
-    return createModelFormValues(preset, existing, view.models)
+    return createModelFormValues(preset, model, view.models)
   }
-  const [draft, setDraft] = useState(() => createDraft())
-  const update = (change: Partial<ModelFormValues>) => setDraft((current) => ({ ...current, ...change }))
-  const save = useMutation({
-    mutationFn: async () => {
-      const model = toModelRequest(draft)
+  const form = useSettingsForm({
+    stored: existing,
+    toValues: (stored) => createDraft(stored),
+    save: async (values, loaded) => {
+      const model = toModelRequest(values)
       await prepare?.()
-      await (existing ? updateModel(existing.name, model) : addModel(model))
+      await (loaded ? updateModel(loaded.name, model, loaded.version) : addModel(model))
     },
-    onSuccess: onDone,
+    reload: async () => {
+      const { models } = await refetchQuery(modelsQuery)
+      // A conflict of a new model comes from `prepare`.
+      return existing && models.find(({ name }) => name === existing.name)
+    },
+    onSaved: onDone,
+    keep: ({ key, address }) => (key ? { address } : {}),
+    labels: LABELS,
   })
+  const { values: draft, update } = form
   const { provider } = draft
   const isHosted = provider.keyPage !== null
-  const textInput = (field: 'name' | 'address' | 'key' | 'workspaceId') => ({
+  const textInput = (field: 'name' | 'address' | 'workspaceId') => ({
     value: draft[field],
     onChange: (event: { target: { value: string } }) => update({ [field]: event.target.value }),
     autoComplete: 'off',
@@ -64,9 +84,9 @@ export function ModelForm({ view, existing = null, children, prepare, onDone, ..
     <Form
       submitLabel={existing ? 'Save' : 'Add model'}
       busyLabel="Testing the model…"
-      busy={save.isPending}
-      error={save.error}
-      onSubmit={() => save.mutate()}
+      busy={form.isSaving}
+      error={form.error}
+      onSubmit={() => form.submit()}
       {...navigation}
     >
       <Select
@@ -76,8 +96,8 @@ export function ModelForm({ view, existing = null, children, prepare, onDone, ..
         disabled={existing !== null}
         onChange={(id) => {
           // The key of one provider must not be sent to another.
-          setDraft(createDraft(id))
-          save.reset()
+          update(createDraft(existing, id))
+          form.clearError()
         }}
       />
       {provider.name === null && nameField}
@@ -92,17 +112,14 @@ export function ModelForm({ view, existing = null, children, prepare, onDone, ..
           required
         />
       )}
-      <Field
+      <SecretField
         label={isHosted ? 'API key' : 'API key (optional)'}
-        {...textInput('key')}
-        type="password"
-        className="mono"
-        hint={
-          existing?.hasKey
-            ? 'Leave empty to keep the current key.'
-            : isHosted && `Create a key at ${provider.keyPage}`
-        }
-        required={isHosted && !existing?.hasKey}
+        noun="key"
+        isSaved={form.loaded?.hasKey ?? false}
+        hint={isHosted && `Create a key at ${provider.keyPage}`}
+        required={isHosted}
+        value={draft.key}
+        onChange={(key) => update({ key })}
       />
       <ModelPicker key={provider.id} draft={draft} update={update} />
       <Checkbox
@@ -126,7 +143,7 @@ export function ModelForm({ view, existing = null, children, prepare, onDone, ..
         )}
         <AdvancedModelFields draft={draft} update={update} />
       </Details>
-      {(draft.skipTest || describeError(save.error).code === 'MODEL_SILENT') && (
+      {(draft.skipTest || describeError(form.error).code === 'MODEL_SILENT') && (
         <Checkbox
           label="Save even though the test failed"
           checked={draft.skipTest}

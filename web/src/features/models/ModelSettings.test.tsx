@@ -237,3 +237,23 @@ it('a Claude model without a known price is saved with a token cap instead', asy
     dailyTokens: 500_000,
   })
 })
+
+it('keeps the saved key of a model unless the user removes it', async () => {
+  const models = view({ ...qwen, configured: false, hasKey: true, version: 3 })
+  const requests = mockFetch({
+    'GET /api/models': { status: 200, body: models },
+    'PUT /api/models/Qwen': { status: 200, body: models },
+  })
+  renderWithProviders(<ModelSettings />)
+  for (const removesKey of [false, true]) {
+    fireEvent.click(await screen.findByRole('button', { name: 'Edit Qwen' }))
+    if (removesKey) {
+      fireEvent.click(screen.getByLabelText('Remove the saved key'))
+    }
+    clickButton('Save')
+    await vi.waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+  }
+  const [kept, removed] = requests.filter(({ method }) => method === 'PUT')
+  expect(kept?.body).not.toHaveProperty('key')
+  expect(removed).toMatchObject({ ifMatch: '"3"', body: { key: '' } })
+})

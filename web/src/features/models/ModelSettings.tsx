@@ -6,7 +6,7 @@ import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import { StatusIcon } from '../../components/status/StatusIcon.tsx'
 import type { ModelView } from '../../contract/rest.gen.ts'
 import { useDraft } from '../auth/useDraft.ts'
-import { deleteModel, getModels } from './api.ts'
+import { deleteModel, modelsQuery } from './api.ts'
 import { ModelForm } from './ModelForm.tsx'
 import { ModelRow } from './ModelRow.tsx'
 import { SpendingCapsForm } from './SpendingCapsForm.tsx'
@@ -16,7 +16,7 @@ type ModelDialog =
   | { readonly action: 'edit' | 'remove'; readonly model: ModelView }
 
 export default function ModelSettings() {
-  const query = useQuery({ queryKey: ['models'], queryFn: getModels })
+  const query = useQuery(modelsQuery)
   const [dialog, setDialog] = useDraft<ModelDialog | null>('models', null)
   const refresh = () => void query.refetch()
   const close = () => setDialog(null)
@@ -58,11 +58,7 @@ export default function ModelSettings() {
             </div>
           </Panel>
           <Panel title="Spending caps" link={{ label: 'View spending', to: '/spend' }}>
-            <SpendingCapsForm
-              key={`${view.caps.dailyUsd} ${view.caps.monthlyUsd}`}
-              caps={view.caps}
-              onDone={refresh}
-            />
+            <SpendingCapsForm caps={view.caps} />
           </Panel>
           {dialog?.action === 'add' && (
             <TitledDialog title="Add model" onClose={close}>
@@ -79,7 +75,8 @@ export default function ModelSettings() {
               title={`Remove ${dialog.model.name}?`}
               confirmLabel="Remove model"
               target={{ kind: 'model', id: dialog.model.name }}
-              remove={() => deleteModel(dialog.model.name)}
+              version={dialog.model.version}
+              remove={(version) => deleteModel(dialog.model.name, version)}
               onDone={closeAndRefresh}
               onClose={close}
             >

@@ -1,3 +1,4 @@
+import { type SecretInput, toSecretRequest } from '../../components/forms/SecretField.tsx'
 import type { ModelView, ProviderPresetView } from '../../contract/rest.gen.ts'
 import type { ModelConnection, ModelDraft } from './api.ts'
 
@@ -20,7 +21,7 @@ export interface ModelFormValues extends Readonly<Record<NumberField, string>> {
   readonly name: string
   readonly address: string
   readonly model: string
-  readonly key: string
+  readonly key: SecretInput
   readonly workspaceId: string
   readonly tools: boolean
   readonly hide: NameHiding
@@ -86,11 +87,16 @@ export const withModel = (model: string): Partial<ModelFormValues> => ({
   cacheReadPerMillion: '',
 })
 
-export function toConnection({ provider, ...draft }: ModelFormValues): ModelConnection {
-  const texts =
-    provider.kind === 'claude' ? (['key', 'workspaceId'] as const) : (['key', 'name', 'address'] as const)
+export function toConnection({ provider, key, ...draft }: ModelFormValues): ModelConnection {
+  const texts = provider.kind === 'claude' ? (['workspaceId'] as const) : (['name', 'address'] as const)
   const entered = texts.map((field) => [field, draft[field].trim()]).filter(([, value]) => value !== '')
-  return { kind: provider.kind, provider: provider.id, ...Object.fromEntries(entered) }
+  const sentKey = toSecretRequest(key?.trim() ?? null)
+  return {
+    kind: provider.kind,
+    provider: provider.id,
+    ...(sentKey === null ? {} : { key: sentKey }),
+    ...Object.fromEntries(entered),
+  }
 }
 
 export function toModelRequest(draft: ModelFormValues): ModelDraft {

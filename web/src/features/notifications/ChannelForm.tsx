@@ -1,11 +1,12 @@
-import { useMutation } from '@tanstack/react-query'
-import { useState } from 'react'
-import { Checkbox } from '../../components/forms/Checkbox.tsx'
 import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
+import { LITERAL_INPUT } from '../../components/forms/literalInput.ts'
+import { SecretField, type SecretInput } from '../../components/forms/SecretField.tsx'
 import { Select } from '../../components/forms/Select.tsx'
 import type { ChannelField, ChannelView, NotificationsView } from '../../contract/rest.gen.ts'
-import { saveChannel } from './api.ts'
+import { useSettingsForm } from '../../hooks/useSettingsForm.ts'
+import { refetchQuery } from '../../lib/api/queryClient.ts'
+import { notificationsQuery, saveChannel } from './api.ts'
 import { subscribeToPush } from './webPush.ts'
 
 interface Props {
@@ -25,38 +26,50 @@ const DEFAULT_KIND = 'email'
 
 /** Shows the fields that the server defines for the channel type. */
 export function ChannelForm({ view, before, onlyKind, onDone, onCancel }: Props) {
-  const [kind, setKind] = useState(before?.kind ?? onlyKind ?? DEFAULT_KIND)
-  const [name, setName] = useState(before?.name ?? '')
-  const [values, setValues] = useState<Readonly<Record<string, string>>>(before?.values ?? {})
-  const [deletedSecrets, setDeletedSecrets] = useState<readonly string[]>([])
-  const { title = '', fields = [] } = view.kinds.find((option) => option.kind === kind) ?? {}
-  const isPush = kind === PUSH_KIND
-  // Types share field IDs, and the secret URL of one would appear unmasked as the address of another.
-  const changeKind = (next: string) => {
-    setKind(next)
-    setValues({})
-  }
-  const save = useMutation({
-    mutationFn: async () => {
+  const findKind = (id: string) =>
+    view.kinds.find((option) => option.kind === id) ?? { title: '', fields: [] }
+  const form = useSettingsForm({
+    stored: before,
+    toValues: (stored) => ({
+      kind: stored?.kind ?? onlyKind ?? DEFAULT_KIND,
+      name: stored?.name ?? '',
+      values: (stored?.values ?? {}) as Readonly<Record<string, SecretInput>>,
+    }),
+    save: async ({ kind, name, values }, loaded) => {
+      const { title, fields } = findKind(kind)
       const entered = fields.flatMap(({ id }) => (values[id] ? [[id, values[id]] as const] : []))
-      const channelValues =
-        isPush && !before ? await subscribeToPush(view.pushKey) : Object.fromEntries(entered)
-      await saveChannel(before?.id ?? null, {
+      const channel = {
         kind,
         name: name.trim() || title,
-        values: channelValues,
-        forget: deletedSecrets,
-      })
+        values:
+          kind === PUSH_KIND && !loaded ? await subscribeToPush(view.pushKey) : Object.fromEntries(entered),
+        forget: fields.map(({ id }) => id).filter((id) => values[id] === null),
+      }
+      await saveChannel(loaded?.id ?? null, channel, loaded?.version)
     },
-    onSuccess: () => onDone(),
+    reload: async () => (await refetchQuery(notificationsQuery)).channels.find(({ id }) => id === before?.id),
+    onSaved: onDone,
+    // Any of the other fields can decide where a secret is sent.
+    keep: ({ kind, values }) =>
+      findKind(kind).fields.some(({ id, secret }) => secret && values[id]) ? { values } : {},
+    labels: {
+      name: 'Display name',
+      values: '',
+      ...Object.fromEntries(findKind(before?.kind ?? '').fields.map(({ id, label }) => [id, label])),
+    },
   })
+  const { kind, name, values } = form.values
+  const { title, fields } = findKind(kind)
+  const isPush = kind === PUSH_KIND
+  // Types share field IDs, and the secret URL of one would appear unmasked as the address of another.
+  const changeKind = (next: string) => form.update({ kind: next, values: {} })
   return (
     <Form
       submitLabel={before ? 'Save' : 'Add'}
       busyLabel="Saving…"
-      busy={save.isPending}
-      error={save.error}
-      onSubmit={() => save.mutate()}
+      busy={form.isSaving}
+      error={form.error}
+      onSubmit={() => form.submit()}
       onCancel={onCancel}
     >
       {!before && !onlyKind && (
@@ -70,7 +83,7 @@ export function ChannelForm({ view, before, onlyKind, onDone, onCancel }: Props)
       <Field
         label="Display name"
         value={name}
-        onChange={(event) => setName(event.target.value)}
+        onChange={(event) => form.update({ name: event.target.value })}
         placeholder={title}
         maxLength={40}
       />
@@ -84,15 +97,9 @@ export function ChannelForm({ view, before, onlyKind, onDone, onCancel }: Props)
           <ChannelInput
             key={field.id}
             field={field}
-            hasSavedSecret={before?.secrets.includes(field.id) ?? false}
-            value={values[field.id] ?? ''}
-            onChange={(value) => setValues((current) => ({ ...current, [field.id]: value }))}
-            isDeleted={deletedSecrets.includes(field.id)}
-            onDeleteChange={(isDeleted) =>
-              setDeletedSecrets((current) =>
-                isDeleted ? [...current, field.id] : current.filter((id) => id !== field.id),
-              )
-            }
+            hasSavedSecret={form.loaded?.secrets.includes(field.id) ?? false}
+            value={values[field.id]}
+            onChange={(value) => form.update({ values: { ...values, [field.id]: value } })}
           />
         ))
       )}
@@ -104,13 +111,11 @@ interface InputProps {
   readonly field: ChannelField
   /** The server has a secret for this field and does not return it. */
   readonly hasSavedSecret: boolean
-  readonly value: string
-  readonly isDeleted: boolean
-  readonly onChange: (value: string) => void
-  readonly onDeleteChange: (isDeleted: boolean) => void
+  readonly value: SecretInput | undefined
+  readonly onChange: (value: SecretInput) => void
 }
 
-function ChannelInput({ field, hasSavedSecret, value, isDeleted, onChange, onDeleteChange }: InputProps) {
+function ChannelInput({ field, hasSavedSecret, value = '', onChange }: InputProps) {
   const { label, choices, secret, optional, hint, example } = field
   if (choices) {
     return (
@@ -122,25 +127,17 @@ function ChannelInput({ field, hasSavedSecret, value, isDeleted, onChange, onDel
       />
     )
   }
-  return (
-    <>
-      <Field
-        label={optional ? `${label} (optional)` : label}
-        type={secret ? 'password' : 'text'}
-        value={value}
-        onChange={(event) => onChange(event.target.value)}
-        className="mono"
-        placeholder={example ?? undefined}
-        hint={hasSavedSecret ? 'Leave empty to keep the saved value.' : hint}
-        maxLength={1_000}
-        autoComplete="off"
-        autoCapitalize="none"
-        spellCheck={false}
-        required={!optional && !hasSavedSecret}
-      />
-      {hasSavedSecret && optional && (
-        <Checkbox label="Delete the saved value" checked={isDeleted} onChange={onDeleteChange} />
-      )}
-    </>
+  const input = {
+    ...LITERAL_INPUT,
+    label: optional ? `${label} (optional)` : label,
+    placeholder: example ?? undefined,
+    hint,
+    maxLength: 1_000,
+    required: !optional,
+  }
+  return secret ? (
+    <SecretField {...input} noun="value" isSaved={hasSavedSecret} value={value} onChange={onChange} />
+  ) : (
+    <Field {...input} type="text" value={value ?? ''} onChange={(event) => onChange(event.target.value)} />
   )
 }

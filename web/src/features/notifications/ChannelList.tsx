@@ -91,7 +91,8 @@ export function ChannelList({ view, isAdmin, only }: Props) {
           title={`Remove ${dialog.channel.name}?`}
           confirmLabel="Remove channel"
           target={{ kind: 'channel', id: dialog.channel.name }}
-          remove={() => deleteChannel(dialog.channel.id)}
+          version={dialog.channel.version}
+          remove={(version) => deleteChannel(dialog.channel.id, version)}
           onDone={finish}
           onClose={close}
         >

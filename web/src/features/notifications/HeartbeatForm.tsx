@@ -1,37 +1,29 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { useState } from 'react'
 import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
 import { Details } from '../../components/layout/Details.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { StatusIcon } from '../../components/status/StatusIcon.tsx'
-import type { HeartbeatView, NotificationSettings } from '../../contract/rest.gen.ts'
+import type { NotificationsView } from '../../contract/rest.gen.ts'
+import { useSettingsForm } from '../../hooks/useSettingsForm.ts'
+import { setQueryData } from '../../lib/api/queryClient.ts'
 import { formatTimestamp } from '../../lib/format.ts'
-import { updateHeartbeat, updateNotificationSettings } from './api.ts'
-
-interface Props {
-  readonly heartbeat: HeartbeatView
-  readonly settings: NotificationSettings
-}
+import { notificationsQuery, updateHeartbeat } from './api.ts'
+import { NOTIFICATION_EDITING, saveNotificationSettings } from './notificationEditing.ts'
 
 /** Configures the heartbeat that lets an external service detect a Jarvis outage. */
-export function HeartbeatForm({ heartbeat, settings }: Props) {
-  const client = useQueryClient()
-  const [address, setAddress] = useState('')
-  const [minutes, setMinutes] = useState(String(settings.heartbeatMinutes))
-  const { isSet, last } = heartbeat
-  const save = useMutation({
-    // Undefined keeps the saved URL and null removes it.
-    mutationFn: async (url: string | null | undefined) => {
-      if (Number(minutes) !== settings.heartbeatMinutes) {
-        await updateNotificationSettings({ ...settings, heartbeatMinutes: Number(minutes) })
-      }
-      if (url !== undefined) {
-        await updateHeartbeat(url)
-      }
+export function HeartbeatForm({ view }: { readonly view: NotificationsView }) {
+  const { isSet, last } = view.heartbeat
+  const form = useSettingsForm({
+    ...NOTIFICATION_EDITING,
+    stored: view,
+    toValues: ({ settings }) => ({ url: '', heartbeatMinutes: String(settings.heartbeatMinutes) }),
+    save: async (values, loaded, action: 'save' | 'disable') => {
+      const heartbeatMinutes = Number(values.heartbeatMinutes)
+      const isSameInterval = heartbeatMinutes === loaded.settings.heartbeatMinutes
+      const saved = isSameInterval ? loaded : await saveNotificationSettings(loaded, { heartbeatMinutes })
+      const url = action === 'disable' ? null : values.url.trim()
+      return url === '' ? saved : setQueryData(notificationsQuery, await updateHeartbeat(url))
     },
-    onSuccess: () => setAddress(''),
-    onSettled: () => client.invalidateQueries({ queryKey: ['notifications'] }),
   })
   return (
     <Panel title="Heartbeat (dead-man’s switch)">
@@ -48,17 +40,17 @@ export function HeartbeatForm({ heartbeat, settings }: Props) {
         <Form
           submitLabel="Save heartbeat"
           busyLabel="Saving…"
-          busy={save.isPending}
-          canSubmit={address !== '' || Number(minutes) !== settings.heartbeatMinutes}
-          error={save.error}
-          onSubmit={() => save.mutate(address.trim() || undefined)}
+          busy={form.isSaving}
+          canSubmit={form.isChanged}
+          error={form.error}
+          onSubmit={() => form.submit('save')}
           extraActions={
             isSet && (
               <button
                 type="button"
                 className="btn btn-danger"
-                disabled={save.isPending}
-                onClick={() => save.mutate(null)}
+                disabled={form.isSaving}
+                onClick={() => form.submit('disable')}
               >
                 Disable heartbeat
               </button>
@@ -69,8 +61,8 @@ export function HeartbeatForm({ heartbeat, settings }: Props) {
             <Field
               label="Heartbeat URL"
               type="password"
-              value={address}
-              onChange={(event) => setAddress(event.target.value)}
+              value={form.values.url}
+              onChange={(event) => form.update({ url: event.target.value })}
               className="mono"
               placeholder="https://hc-ping.com/…"
               hint={isSet ? 'Leave empty to keep the saved URL.' : 'Keep this URL secret.'}
@@ -82,8 +74,8 @@ export function HeartbeatForm({ heartbeat, settings }: Props) {
               type="number"
               min={1}
               max={1_440}
-              value={minutes}
-              onChange={(event) => setMinutes(event.target.value)}
+              value={form.values.heartbeatMinutes}
+              onChange={(event) => form.update({ heartbeatMinutes: event.target.value })}
               required
             />
           </div>

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, screen, within } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
+import { conflictResponse, mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import { useSessionStore } from '../auth/store.ts'
 import NotificationSettings from './NotificationSettings.tsx'
@@ -60,6 +60,7 @@ const view = (...channels: unknown[]) => ({
   settings,
   heartbeat: { isSet: false, last: null },
   pushKey: 'BEl6',
+  settingsVersion: 1,
 })
 const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }))
 const type = (label: string, value: string) =>
@@ -124,7 +125,7 @@ it('saves quiet hours and the channels in the order of selection', async () => {
 })
 
 it('removes a rule only after a confirmation, and keeps the unsaved schedule', async () => {
-  const withoutRules = { ...view(), settings: { ...settings, routes: [] } }
+  const withoutRules = { ...view(), settings: { ...settings, routes: [] }, settingsVersion: 2 }
   const requests = mockFetch({
     'GET /api/notifications': [
       { status: 200, body: view() },
@@ -133,7 +134,8 @@ it('removes a rule only after a confirmation, and keeps the unsaved schedule', a
     'GET /api/notifications/deliveries': { status: 200, body: [] },
     'PUT /api/notifications/settings': { status: 200, body: withoutRules },
   })
-  const saved = () => requests.filter(({ method }) => method === 'PUT').map(({ body }) => body)
+  const saved = () =>
+    requests.filter(({ method }) => method === 'PUT').map(({ ifMatch, body }) => [ifMatch, body])
   renderWithProviders(<NotificationSettings />)
   fireEvent.change(await screen.findByLabelText('Time zone'), { target: { value: 'Europe/Paris' } })
   press('Remove Everything')
@@ -143,8 +145,39 @@ it('removes a rule only after a confirmation, and keeps the unsaved schedule', a
   await screen.findByText('No routing rules. No notifications are sent.')
   fireEvent.click(await screen.findByRole('button', { name: 'Save schedule' }))
   await vi.waitFor(() =>
-    expect(saved()).toEqual([withoutRules.settings, { ...withoutRules.settings, timeZone: 'Europe/Paris' }]),
+    expect(saved()).toEqual([
+      ['"1"', withoutRules.settings],
+      // The server merges this with the removal.
+      ['"1"', { ...settings, timeZone: 'Europe/Paris' }],
+    ]),
   )
+})
+
+it('overwrites a rule that was changed elsewhere, and keeps the rule that was added there', async () => {
+  const night = { ...route, name: 'Night' }
+  const theirs = { ...settings, routes: [night, { ...route, tags: ['db'], digest: false }] }
+  const requests = mockFetch({
+    'GET /api/notifications': [
+      { status: 200, body: view() },
+      { status: 200, body: { ...view(), settings: theirs, settingsVersion: 5 } },
+    ],
+    'GET /api/notifications/deliveries': { status: 200, body: [] },
+    'PUT /api/notifications/settings': [
+      conflictResponse(5, 'routes[Everything].tags'),
+      { status: 200, body: view() },
+    ],
+  })
+  renderWithProviders(<NotificationSettings />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Edit Everything' }))
+  type('Guest tags', 'web')
+  press('Save')
+  await screen.findByText('Not saved, because “Routing rules → Everything → Tags” was changed elsewhere.')
+  press('Save anyway')
+  await vi.waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+  expect(requests.findLast(({ method }) => method === 'PUT')).toMatchObject({
+    ifMatch: '"5"',
+    body: { ...settings, routes: [night, { ...route, tags: ['web'], digest: false }] },
+  })
 })
 
 it('shows an operator the delivery log without edit buttons', async () => {

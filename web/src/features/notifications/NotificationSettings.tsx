@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import { useHasRole } from '../auth/store.ts'
-import { getNotifications } from './api.ts'
+import { notificationsQuery } from './api.ts'
 import { ChannelList } from './ChannelList.tsx'
 import { DeliveryLog } from './DeliveryLog.tsx'
 import { HeartbeatForm } from './HeartbeatForm.tsx'
@@ -10,7 +10,7 @@ import { ScheduleForm } from './ScheduleForm.tsx'
 import './notification-settings.css'
 
 export default function NotificationSettings() {
-  const notifications = useQuery({ queryKey: ['notifications'], queryFn: getNotifications })
+  const notifications = useQuery(notificationsQuery)
   const isAdmin = useHasRole('admin')
   return (
     <QueryBoundary subject="notification settings" query={notifications}>
@@ -20,8 +20,8 @@ export default function NotificationSettings() {
           {isAdmin && (
             <>
               <RouteList view={view} />
-              <ScheduleForm settings={view.settings} />
-              <HeartbeatForm heartbeat={view.heartbeat} settings={view.settings} />
+              <ScheduleForm view={view} />
+              <HeartbeatForm view={view} />
             </>
           )}
           <DeliveryLog />

@@ -4,16 +4,32 @@ import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
 import { Select } from '../../components/forms/Select.tsx'
 import type { NotificationRoute, NotificationsView } from '../../contract/rest.gen.ts'
+import { useSettingsForm } from '../../hooks/useSettingsForm.ts'
+import { replaceNamed } from '../../lib/replaceNamed.ts'
 import { useClusterListStore } from '../clusters/clusterListStore.ts'
+import { NOTIFICATION_EDITING, saveNotificationSettings } from './notificationEditing.ts'
 import { toTimeOfDay } from './timeOfDay.ts'
 
 interface Props {
   readonly view: NotificationsView
-  readonly initialRoute: NotificationRoute
-  readonly busy: boolean
-  readonly error: unknown
-  readonly onSave: (route: NotificationRoute) => void
-  readonly onCancel: () => void
+  /** Null adds a rule. */
+  readonly existing: NotificationRoute | null
+  readonly onClose: () => void
+}
+
+const NEW_ROUTE: NotificationRoute = {
+  name: '',
+  atLeast: 'warning',
+  approvals: true,
+  digest: true,
+  visitors: true,
+  clusters: [],
+  tags: [],
+  channels: [],
+  firstOnly: false,
+  quietFrom: null,
+  quietTo: null,
+  criticalPasses: true,
 }
 
 const MESSAGE_TYPES = [
@@ -24,13 +40,25 @@ const MESSAGE_TYPES = [
 
 const parseList = (text: string) => text.split(/[\s,;]+/).filter(Boolean)
 
-export function RouteForm({ view, initialRoute, busy, error, onSave, onCancel }: Props) {
-  const [route, setRoute] = useState(initialRoute)
+export function RouteForm({ view, existing, onClose }: Props) {
+  const [opened] = useState(view)
+  const findRoute = ({ settings }: NotificationsView) =>
+    settings.routes.find(({ name }) => name === existing?.name) ?? existing ?? NEW_ROUTE
+  const form = useSettingsForm({
+    ...NOTIFICATION_EDITING,
+    stored: opened,
+    toValues: (stored) => ({ ...findRoute(stored), tags: findRoute(stored).tags.join(', ') }),
+    save: (values, loaded) =>
+      saveNotificationSettings(loaded, {
+        routes: replaceNamed(loaded.settings.routes, existing, { ...values, tags: parseList(values.tags) }),
+      }),
+    onSaved: onClose,
+  })
+  const { values: route, update: updateRoute } = form
   const clusters = useClusterListStore(({ list }) => list) ?? []
-  const removedKeys = initialRoute.clusters.filter((key) => clusters.every((cluster) => cluster.key !== key))
-  const [tags, setTags] = useState(initialRoute.tags.join(', '))
-  const updateRoute = (change: Partial<NotificationRoute>) =>
-    setRoute((current) => ({ ...current, ...change }))
+  const removedKeys = findRoute(form.loaded).clusters.filter((key) =>
+    clusters.every((cluster) => cluster.key !== key),
+  )
   const toggleChannel = (id: number, checked: boolean) =>
     updateRoute({
       channels: checked ? [...route.channels, id] : route.channels.filter((channelId) => channelId !== id),
@@ -43,10 +71,10 @@ export function RouteForm({ view, initialRoute, busy, error, onSave, onCancel }:
     <Form
       submitLabel="Save"
       busyLabel="Saving…"
-      busy={busy}
-      error={error}
-      onSubmit={() => onSave({ ...route, tags: parseList(tags) })}
-      onCancel={onCancel}
+      busy={form.isSaving}
+      error={form.error}
+      onSubmit={() => form.submit()}
+      onCancel={onClose}
     >
       <Field
         label="Name"
@@ -88,8 +116,8 @@ export function RouteForm({ view, initialRoute, busy, error, onSave, onCancel }:
       </fieldset>
       <Field
         label="Guest tags"
-        value={tags}
-        onChange={(event) => setTags(event.target.value)}
+        value={route.tags}
+        onChange={(event) => updateRoute({ tags: event.target.value })}
         placeholder="Any tag"
         hint="Comma-separated"
       />

@@ -1,35 +1,32 @@
-import { useState } from 'react'
 import { Checkbox } from '../../components/forms/Checkbox.tsx'
 import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
 import { Details } from '../../components/layout/Details.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
-import type { NotificationSettings } from '../../contract/rest.gen.ts'
+import type { NotificationsView } from '../../contract/rest.gen.ts'
+import { useSettingsForm } from '../../hooks/useSettingsForm.ts'
 import { getTimeZone } from '../../lib/timeZone.ts'
+import { NOTIFICATION_EDITING, saveNotificationSettings } from './notificationEditing.ts'
 import { toTimeOfDay } from './timeOfDay.ts'
-import { useSaveSettings } from './useSaveSettings.ts'
-
-interface Props {
-  readonly settings: NotificationSettings
-}
 
 /** Notification timing and the base URL of links in messages. */
-export function ScheduleForm({ settings }: Props) {
-  const save = useSaveSettings()
-  // Only the edited fields, so that the form follows what is saved beside it.
-  const [edits, setEdits] = useState<Partial<NotificationSettings>>({})
-  const draft = { ...settings, ...edits }
-  const updateDraft = (change: Partial<NotificationSettings>) =>
-    setEdits((current) => ({ ...current, ...change }))
+export function ScheduleForm({ view }: { readonly view: NotificationsView }) {
+  const form = useSettingsForm({
+    ...NOTIFICATION_EDITING,
+    stored: view,
+    toValues: ({ settings: { routes, heartbeatMinutes, ...schedule } }) => schedule,
+    save: (values, loaded) => saveNotificationSettings(loaded, values),
+  })
+  const { values: draft, update: updateDraft } = form
   return (
     <Panel title="Schedule and links">
       <Form
         submitLabel="Save schedule"
         busyLabel="Saving…"
-        busy={save.isPending}
-        canSubmit={JSON.stringify(draft) !== JSON.stringify(settings)}
-        error={save.error}
-        onSubmit={() => save.mutate(draft, { onSuccess: () => setEdits({}) })}
+        busy={form.isSaving}
+        canSubmit={form.isChanged}
+        error={form.error}
+        onSubmit={() => form.submit()}
       >
         <div className="field-row">
           <Field

@@ -1,10 +1,11 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { ConfirmDialog } from '../../components/overlays/TitledDialog.tsx'
 import { Notice } from '../../components/status/Notice.tsx'
 import type { PowerPlanView, PowerReadiness } from '../../contract/rest.gen.ts'
+import { useSettingsChange } from '../../hooks/useSettingsForm.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
-import { saveShutdownSettings, setPlanMode } from './api.ts'
+import { getPowerReadiness, saveShutdownSettings, setPlanMode } from './api.ts'
 import { LocationSelect, toLocationSettings, UNKNOWN_LOCATION } from './LocationSelect.tsx'
 
 interface Props {
@@ -20,14 +21,21 @@ export function ArmPlanDialog({ cluster: { key, header }, plan, readiness, onClo
   const [location, setLocation] = useState(UNKNOWN_LOCATION)
   const unlocated = readiness?.wake.isLocationUnknown ? readiness : undefined
   const isUnread = readiness === undefined && header.unreachableSince === null
-  const arm = useMutation({
-    mutationFn: async () => {
-      if (unlocated) {
-        await saveShutdownSettings(key, { ...unlocated.settings, ...toLocationSettings(location, unlocated) })
+  const arm = useSettingsChange({
+    stored: unlocated,
+    save: async (loaded) => {
+      if (loaded) {
+        await saveShutdownSettings(
+          key,
+          { ...loaded.settings, ...toLocationSettings(location, loaded) },
+          loaded.version,
+        )
       }
       await setPlanMode(key, 'armed')
     },
-    onSuccess: () => {
+    reload: () => getPowerReadiness(key),
+    labels: { shutdown: '', jarvisGuest: 'Jarvis runs in', jarvisOutside: 'Jarvis runs in' },
+    onSaved: () => {
       void queryClient.invalidateQueries({ queryKey: ['power', key] })
       onClose()
     },
@@ -39,9 +47,9 @@ export function ArmPlanDialog({ cluster: { key, header }, plan, readiness, onClo
       confirmLabel={plan.isShutdownDue ? 'Arm plan and shut down' : 'Arm plan'}
       disabled={isUnread || (unlocated !== undefined && location === UNKNOWN_LOCATION)}
       danger={plan.isShutdownDue}
-      busy={arm.isPending}
+      busy={arm.isSaving}
       error={arm.error}
-      onConfirm={() => arm.mutate()}
+      onConfirm={() => arm.submit()}
       onClose={onClose}
     >
       <div className="stack">

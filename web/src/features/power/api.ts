@@ -1,6 +1,7 @@
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import type { PowerPlanMode, PowerSequence, ShutdownSettings } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/api/request.ts'
+import type { Version } from '../../lib/api/versions.ts'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 
 export const REFRESH_INTERVAL_MS = 3000
@@ -26,17 +27,20 @@ export function useClusterShutdown(cluster: string): PowerSequence | undefined {
   return overview?.sequences.find(({ id }) => id === overview.powerOffId)
 }
 
+export const getPowerReadiness = (cluster: string) =>
+  api.get('/api/power/readiness', { query: { cluster }, timeoutMs: READINESS_TIMEOUT_MS })
+
 /** `planCreatedAt` is part of the key, because the warnings depend on the power plan. */
 export const usePowerReadiness = (cluster: string, planCreatedAt: string | undefined, enabled: boolean) =>
   useQuery({
     queryKey: ['power', cluster, 'readiness', planCreatedAt],
-    queryFn: () => api.get('/api/power/readiness', { query: { cluster }, timeoutMs: READINESS_TIMEOUT_MS }),
+    queryFn: () => getPowerReadiness(cluster),
     refetchInterval: ({ state }) => (state.data?.isPending ? PENDING_REFRESH_MS : false),
     enabled,
   })
 
-export const saveShutdownSettings = (cluster: string, body: ShutdownSettings) =>
-  api.put('/api/power/order', { query: { cluster }, body })
+export const saveShutdownSettings = (cluster: string, body: ShutdownSettings, version: Version) =>
+  api.put('/api/power/order', { query: { cluster }, body, version })
 
 export const setPlanMode = (cluster: string, mode: PowerPlanMode) =>
   api.patch('/api/power/plan', { query: { cluster }, body: { mode } })

@@ -3,7 +3,7 @@ import { StatusIcon } from '../../components/status/StatusIcon.tsx'
 import type { MonitoredCluster } from '../../contract/rest.gen.ts'
 import { useIsScopedUser } from '../auth/store.ts'
 import { useLiveQuery } from '../events/useLiveQuery.ts'
-import { getMonitorStatus } from './api.ts'
+import { monitorStatusQuery } from './api.ts'
 import { AUTONOMY_LEVELS } from './autonomyLevels.ts'
 import { useClusterLabel } from './useClusterLabel.ts'
 
@@ -14,8 +14,7 @@ export function AutonomyStatus({ cluster }: { readonly cluster: string }) {
 
 function UnscopedStatus({ cluster }: { readonly cluster: string }) {
   const { data: status } = useLiveQuery({
-    queryKey: ['monitorStatus', ''],
-    queryFn: getMonitorStatus,
+    ...monitorStatusQuery,
     cluster,
     refreshOn: ['monitor.'],
   })

@@ -23,14 +23,18 @@ import type {
   WindowRequest,
 } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/api/request.ts'
+import type { Version, Versioned } from '../../lib/api/versions.ts'
 
-export const getMonitorStatus = (): Promise<MonitorStatus> => api.get('/api/monitor/status')
+export const monitorStatusQuery = {
+  queryKey: ['monitorStatus', ''],
+  queryFn: (): Promise<MonitorStatus> => api.get('/api/monitor/status'),
+}
 
 export const getUncheckedItems = (): Promise<UncheckedPage> => api.get('/api/monitor/unchecked')
 
 /** A null level removes a runbook's or tag's override. */
-export const updateAutonomy = (change: AutonomyRequest): Promise<AutonomyRules> =>
-  api.put('/api/monitor/autonomy', { body: change })
+export const updateAutonomy = (change: AutonomyRequest, version: Version): Promise<AutonomyRules> =>
+  api.put('/api/monitor/autonomy', { body: change, version })
 
 interface ProblemFilter {
   /** In all lists, an empty `cluster` selects all clusters. */
@@ -86,12 +90,15 @@ export const createMaintenanceWindow = (window: WindowRequest): Promise<Maintena
 export const endMaintenanceWindow = (id: string): Promise<void> =>
   api.delete('/api/monitor/windows/{id}', { path: { id } })
 
-export const MONITOR_SETTINGS_KEY = ['monitorSettings']
+export const monitorSettingsQuery = {
+  queryKey: ['monitorSettings'],
+  queryFn: (): Promise<Versioned<SettingsPage>> => api.getVersioned('/api/monitor/settings'),
+}
 
-export const getMonitorSettings = (): Promise<SettingsPage> => api.get('/api/monitor/settings')
-
-export const updateMonitorSettings = (settings: MonitorSettings): Promise<SettingsPage> =>
-  api.put('/api/monitor/settings', { body: settings })
+export const updateMonitorSettings = (
+  settings: MonitorSettings,
+  version: Version,
+): Promise<Versioned<SettingsPage>> => api.putVersioned('/api/monitor/settings', { body: settings, version })
 
 /** The alerts that a threshold would have raised in the last 30 days. */
 export const replayThreshold = (

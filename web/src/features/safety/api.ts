@@ -7,6 +7,7 @@ import type {
   PolicyView,
 } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/api/request.ts'
+import type { Version, Versioned } from '../../lib/api/versions.ts'
 
 export const getKillSwitch = (): Promise<KillSwitchView> => api.get('/api/monitor/killswitch')
 
@@ -32,10 +33,16 @@ export const getPassphraseStatus = (): Promise<PassphraseView> => api.get('/api/
 export const updatePassphrase = (password: string, passphrase: string | null): Promise<PassphraseView> =>
   api.put('/api/keyword', { body: { password, keyword: passphrase } })
 
-export const getPolicy = (): Promise<PolicyView> => api.get('/api/policy')
+export const policyQuery = {
+  queryKey: ['policy'],
+  queryFn: (): Promise<Versioned<PolicyView>> => api.getVersioned('/api/policy'),
+}
 
-/** Applies the change to the latest policy, so that edits by other administrators are kept. */
-export async function updatePolicy(change: (current: Policy) => Policy): Promise<PolicyView> {
-  const current = await getPolicy()
-  return api.put('/api/policy', { body: change(current.policy) })
+export const savePolicy = (policy: Policy, version: Version): Promise<Versioned<PolicyView>> =>
+  api.putVersioned('/api/policy', { body: policy, version })
+
+/** Adds or removes a rule in the latest policy, because the server merges a list of rules only as a whole. */
+export async function updatePolicy(change: (current: Policy) => Policy): Promise<void> {
+  const { policy, version } = await policyQuery.queryFn()
+  await savePolicy(change(policy), version)
 }

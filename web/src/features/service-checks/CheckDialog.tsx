@@ -1,4 +1,4 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import { type ChangeEvent, useState } from 'react'
 import { Checkbox } from '../../components/forms/Checkbox.tsx'
 import { Field } from '../../components/forms/Field.tsx'
@@ -6,13 +6,26 @@ import { Form } from '../../components/forms/Form.tsx'
 import { Select } from '../../components/forms/Select.tsx'
 import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import type { ServiceCheckItem, ServiceCheckKind } from '../../contract/rest.gen.ts'
+import { useSettingsForm } from '../../hooks/useSettingsForm.ts'
+import { refetchQuery } from '../../lib/api/queryClient.ts'
 import { compareText } from '../../lib/compareText.ts'
 import { useClusterStore } from '../clusters/store.ts'
-import { createServiceCheck, SERVICE_CHECKS_KEY, updateServiceCheck } from './api.ts'
+import { createServiceCheck, SERVICE_CHECKS_KEY, serviceChecksQuery, updateServiceCheck } from './api.ts'
 import { CHECK_KINDS, type CheckForm, toForm, toSettings } from './checkForm.ts'
 
 const KIND_OPTIONS = Object.entries(CHECK_KINDS).map(([value, { title }]) => ({ value, label: title }))
 const RECORD_TYPES = ['A', 'AAAA', 'CNAME', 'MX', 'NS', 'TXT'].map((value) => ({ value, label: value }))
+
+const LABELS = {
+  settings: '',
+  kind: 'Type',
+  dnsName: 'Name to look up',
+  dnsRecordType: 'Record type',
+  certificateWarningDays: 'Warn before expiry',
+  intervalSeconds: 'Interval',
+  timeoutSeconds: 'Timeout',
+  failureThreshold: 'Failures before alert',
+}
 
 type TextField = Exclude<keyof CheckForm, 'kind' | 'enabled' | 'followRedirects' | 'verifyCertificate'>
 
@@ -46,22 +59,29 @@ export function CheckDialog({ cluster, vmid, check, onClose }: Props) {
   const needsGuest = check === null && vmid === null
   const [guestOptions] = useState(() => (needsGuest ? getGuestOptions(cluster) : []))
   const [guest, setGuest] = useState(needsGuest ? '' : `${cluster}/${vmid}`)
-  const [form, setForm] = useState(() => toForm(check?.settings ?? null))
-  const save = useMutation({
-    mutationFn: () => {
+  const {
+    values: form,
+    update,
+    ...editor
+  } = useSettingsForm({
+    stored: check,
+    toValues: (stored) => toForm(stored?.settings ?? null),
+    save: async (values, loaded) => {
       const [key = '', id] = guest.split('/')
-      const settings = toSettings(form)
-      return check
-        ? updateServiceCheck(check.id, settings)
-        : createServiceCheck({ cluster: key, vmid: Number(id), settings })
+      const settings = toSettings(values)
+      await (loaded
+        ? updateServiceCheck(loaded.id, settings, loaded.version)
+        : createServiceCheck({ cluster: key, vmid: Number(id), settings }))
     },
-    onSuccess: async () => {
+    reload: async () =>
+      (await refetchQuery(serviceChecksQuery(cluster, vmid))).items.find(({ id }) => id === check?.id),
+    onSaved: async () => {
       await queryClient.invalidateQueries({ queryKey: [SERVICE_CHECKS_KEY] })
       onClose()
     },
+    labels: LABELS,
   })
 
-  const update = (change: Partial<CheckForm>) => setForm((current) => ({ ...current, ...change }))
   const text = (field: TextField) => ({
     value: form[field],
     onChange: (event: ChangeEvent<HTMLInputElement>) => update({ [field]: event.target.value }),
@@ -79,10 +99,10 @@ export function CheckDialog({ cluster, vmid, check, onClose }: Props) {
       <Form
         submitLabel="Save check"
         busyLabel="Saving…"
-        busy={save.isPending}
+        busy={editor.isSaving}
         canSubmit={guest !== '' && form.name.trim() !== '' && form.target.trim() !== ''}
-        error={save.error}
-        onSubmit={() => save.mutate()}
+        error={editor.error}
+        onSubmit={() => editor.submit()}
         onCancel={onClose}
       >
         {needsGuest && (

@@ -10,9 +10,9 @@ import type { ServiceCheckItem } from '../../contract/rest.gen.ts'
 import { useHasRole } from '../auth/store.ts'
 import {
   deleteServiceCheck,
-  getServiceChecks,
   runServiceCheck,
   SERVICE_CHECKS_KEY,
+  serviceChecksQuery,
   updateServiceCheck,
 } from './api.ts'
 import { CheckDialog } from './CheckDialog.tsx'
@@ -40,8 +40,7 @@ export function ServiceChecksPanel({ cluster, vmid }: Props) {
   const [dialog, setDialog] = useState<OpenDialog | null>(null)
   const close = () => setDialog(null)
   const checks = useQuery({
-    queryKey: [SERVICE_CHECKS_KEY, cluster, vmid],
-    queryFn: () => getServiceChecks(cluster, vmid),
+    ...serviceChecksQuery(cluster, vmid),
     refetchInterval: REFRESH_MS,
   })
   const {
@@ -56,14 +55,15 @@ export function ServiceChecksPanel({ cluster, vmid }: Props) {
   const columns = useMemo(
     () =>
       buildCheckColumns(cluster, vmid, (check) => {
-        const { id, enabled, settings } = check
+        const { id, enabled, settings, version } = check
         return [
           isOperator && enabled && { label: 'Run now', onSelect: () => perform(() => runServiceCheck(id)) },
           { label: 'View history', onSelect: () => setDialog({ type: 'history', check }) },
           settings && { label: 'Edit check', onSelect: () => setDialog({ type: 'edit', check }) },
           settings && {
             label: enabled ? 'Pause check' : 'Resume check',
-            onSelect: () => perform(() => updateServiceCheck(id, { ...settings, enabled: !enabled })),
+            onSelect: () =>
+              perform(() => updateServiceCheck(id, { ...settings, enabled: !enabled }, version)),
           },
           settings && {
             label: 'Delete check',

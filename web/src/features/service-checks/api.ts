@@ -7,6 +7,7 @@ import type {
   SuggestedCheckList,
 } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/api/request.ts'
+import type { Version } from '../../lib/api/versions.ts'
 
 /** A run can wait for a scheduled run of the same check, and each can take 30 s. */
 const RUN_TIMEOUT_MS = 65_000
@@ -14,8 +15,11 @@ const RUN_TIMEOUT_MS = 65_000
 export const SERVICE_CHECKS_KEY = 'service-checks'
 
 /** An empty `cluster` means all clusters. */
-export const getServiceChecks = (cluster: string, vmid: number | null): Promise<ServiceCheckList> =>
-  api.get('/api/service-checks', { query: { cluster: cluster || null, vmid } })
+export const serviceChecksQuery = (cluster: string, vmid: number | null) => ({
+  queryKey: [SERVICE_CHECKS_KEY, cluster, vmid],
+  queryFn: (): Promise<ServiceCheckList> =>
+    api.get('/api/service-checks', { query: { cluster: cluster || null, vmid } }),
+})
 
 export const getSuggestedChecks = (cluster: string, vmid: number | null): Promise<SuggestedCheckList> =>
   api.get('/api/service-checks/suggestions', { query: { cluster: cluster || null, vmid } })
@@ -26,8 +30,11 @@ export const getServiceCheckHistory = (id: string): Promise<ServiceCheckHistory>
 export const createServiceCheck = (body: CreateServiceCheckRequest): Promise<ServiceCheckItem> =>
   api.post('/api/service-checks', { body })
 
-export const updateServiceCheck = (id: string, body: ServiceCheckSettings): Promise<ServiceCheckItem> =>
-  api.put('/api/service-checks/{id}', { path: { id }, body })
+export const updateServiceCheck = (
+  id: string,
+  body: ServiceCheckSettings,
+  version: Version,
+): Promise<ServiceCheckItem> => api.put('/api/service-checks/{id}', { path: { id }, body, version })
 
 export const runServiceCheck = (id: string): Promise<ServiceCheckItem> =>
   api.post('/api/service-checks/{id}/run', { path: { id }, timeoutMs: RUN_TIMEOUT_MS })

@@ -6,7 +6,7 @@ import { ConfirmDialog, TitledDialog } from '../../components/overlays/TitledDia
 import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import type { SshClusterView, SshHostView } from '../../contract/rest.gen.ts'
 import { ConfirmIdentityForm, needsReauthentication } from '../auth/ConfirmIdentityForm.tsx'
-import { setUpSsh, turnOffSsh } from './api.ts'
+import { generateSshKey, turnOffSsh } from './api.ts'
 import { SshAddressDialog } from './SshAddressDialog.tsx'
 import { SshHostList } from './SshHostList.tsx'
 
@@ -51,7 +51,7 @@ export function SshClusterSetup({ setup, hosts, heading: Heading, onChange }: Pr
               type="button"
               className="btn btn-strong"
               disabled={change.isPending}
-              onClick={() => change.mutate(() => setUpSsh(cluster, {}))}
+              onClick={() => change.mutate(() => generateSshKey(setup))}
             >
               Generate key
             </button>
@@ -90,14 +90,7 @@ export function SshClusterSetup({ setup, hosts, heading: Heading, onChange }: Pr
         </div>
       )}
       {dialog === 'addresses' && (
-        <SshAddressDialog
-          setup={setup}
-          hosts={hosts}
-          busy={change.isPending}
-          error={error}
-          onSave={(body) => change.mutate(() => setUpSsh(cluster, body))}
-          onClose={close}
-        />
+        <SshAddressDialog setup={setup} hosts={hosts} onChange={onChange} onClose={close} />
       )}
       {dialog === 'turnOff' && (
         <ConfirmDialog

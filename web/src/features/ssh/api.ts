@@ -1,5 +1,6 @@
 import type { SshClusterView, SshHostView, SshSetupRequest } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/api/request.ts'
+import { api, confirmingApi } from '../../lib/api/request.ts'
+import type { Version } from '../../lib/api/versions.ts'
 
 /** Covers two connection attempts of ten seconds each. */
 const CONNECT_TIMEOUT_MS = 40_000
@@ -21,8 +22,19 @@ export const acceptHostKey = (host: SshHostView, fingerprint: string): Promise<S
 
 export const getSshClusters = (): Promise<readonly SshClusterView[]> => api.get('/api/ssh/clusters')
 
-export const setUpSsh = (cluster: string, body: SshSetupRequest): Promise<SshClusterView> =>
-  api.put('/api/ssh/clusters/{cluster}', { path: { cluster }, body })
+export const generateSshKey = ({ cluster, version }: SshClusterView): Promise<SshClusterView> =>
+  api.put('/api/ssh/clusters/{cluster}', { path: { cluster }, body: {}, version })
+
+export const saveSshAddresses = (
+  cluster: string,
+  body: SshSetupRequest,
+  version: Version,
+): Promise<SshClusterView> =>
+  confirmingApi('change the SSH access').put('/api/ssh/clusters/{cluster}', {
+    path: { cluster },
+    body,
+    version,
+  })
 
 export const turnOffSsh = (cluster: string): Promise<SshClusterView> =>
   api.delete('/api/ssh/clusters/{cluster}', { path: { cluster } })

@@ -1,13 +1,14 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { useState } from 'react'
 import { Checkbox } from '../../components/forms/Checkbox.tsx'
 import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
 import { Select } from '../../components/forms/Select.tsx'
 import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import type { UpsConnection } from '../../contract/rest.gen.ts'
+import { useSettingsForm } from '../../hooks/useSettingsForm.ts'
+import { refetchQuery } from '../../lib/api/queryClient.ts'
 import { useScopedClusters } from '../clusters/useScopedClusters.ts'
-import { saveUps, testUps, UPS_QUERY_KEY } from './api.ts'
+import { saveUps, testUps, UPS_QUERY_KEY, upsConnectionsQuery } from './api.ts'
 import { describeTest } from './upsDisplay.ts'
 
 const DEFAULT_PORT = 3493
@@ -21,35 +22,49 @@ interface Props {
 export function UpsDialog({ saved, onClose }: Props) {
   const client = useQueryClient()
   const clusters = useScopedClusters('')
-  const [draft, setDraft] = useState(() => ({
-    name: saved?.name ?? '',
-    host: saved?.host ?? '',
-    port: String(saved?.port ?? DEFAULT_PORT),
-    upsName: saved?.upsName ?? '',
-    cluster: (saved ? saved.cluster : clusters.length === 1 && clusters[0]?.key) || '',
-    nodes: [...(saved?.nodes ?? [])],
-  }))
+  const toValues = (stored: UpsConnection | undefined) => ({
+    name: stored?.name ?? '',
+    host: stored?.host ?? '',
+    port: String(stored?.port ?? DEFAULT_PORT),
+    upsName: stored?.upsName ?? '',
+    cluster: (stored ? stored.cluster : clusters.length === 1 && clusters[0]?.key) || '',
+    nodes: [...(stored?.nodes ?? [])],
+  })
   // A cluster or node that was removed after the UPS was saved is left out.
-  const cluster = clusters.find(({ key }) => key === draft.cluster)
-  const nodeNames = [...(cluster?.nodes.keys() ?? [])].sort()
-  const nodes = draft.nodes.filter((node) => nodeNames.includes(node))
-  const address = { host: draft.host, port: Number(draft.port), upsName: draft.upsName }
-  const test = useMutation({ mutationFn: () => testUps(address) })
-  const save = useMutation({
-    mutationFn: () =>
-      saveUps(saved?.key, { ...address, name: draft.name, cluster: cluster?.key ?? null, nodes }),
-    onSuccess: async () => {
+  const resolve = (values: ReturnType<typeof toValues>) => {
+    const cluster = clusters.find(({ key }) => key === values.cluster)
+    const nodeNames = [...(cluster?.nodes.keys() ?? [])].sort()
+    const nodes = values.nodes.filter((node) => nodeNames.includes(node))
+    const address = { host: values.host, port: Number(values.port), upsName: values.upsName }
+    return { cluster, nodeNames, nodes, address }
+  }
+  const form = useSettingsForm({
+    stored: saved,
+    toValues,
+    save: async (values, loaded) => {
+      const { cluster, nodes, address } = resolve(values)
+      await saveUps(
+        loaded?.key,
+        { ...address, name: values.name, cluster: cluster?.key ?? null, nodes },
+        loaded?.version,
+      )
+    },
+    reload: async () => (await refetchQuery(upsConnectionsQuery)).items.find(({ key }) => key === saved?.key),
+    onSaved: async () => {
       await client.invalidateQueries({ queryKey: UPS_QUERY_KEY })
       onClose()
     },
+    labels: { host: 'NUT server', upsName: 'Name in NUT', name: 'Display name' },
   })
-  const change = (values: Partial<typeof draft>) => setDraft((current) => ({ ...current, ...values }))
+  const { values: draft, update: change } = form
+  const { cluster, nodeNames, nodes, address } = resolve(draft)
+  const test = useMutation({ mutationFn: () => testUps(address) })
   const changeAddress = (values: Partial<typeof draft>) => {
     test.reset()
     change(values)
   }
   const runTest = () => {
-    save.reset()
+    form.clearError()
     test.mutate()
   }
   const hasAddress = draft.host.trim() !== '' && /^\d{1,5}$/.test(draft.port)
@@ -58,10 +73,10 @@ export function UpsDialog({ saved, onClose }: Props) {
       <Form
         submitLabel={saved ? 'Save UPS' : 'Add UPS'}
         busyLabel="Saving…"
-        busy={save.isPending}
+        busy={form.isSaving}
         canSubmit={hasAddress}
-        error={save.error ?? test.error}
-        onSubmit={() => save.mutate()}
+        error={form.error ?? test.error}
+        onSubmit={() => form.submit()}
         onCancel={onClose}
         extraActions={
           <button type="button" className="btn" disabled={!hasAddress || test.isPending} onClick={runTest}>

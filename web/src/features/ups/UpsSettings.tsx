@@ -7,7 +7,7 @@ import { RemoveDialog } from '../../components/overlays/RemoveDialog.tsx'
 import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import type { UpsConnection } from '../../contract/rest.gen.ts'
-import { getUpsConnections, removeUps, testUps, UPS_QUERY_KEY, useUpsList } from './api.ts'
+import { removeUps, testUps, UPS_QUERY_KEY, upsConnectionsQuery, useUpsList } from './api.ts'
 import { UpsDialog } from './UpsDialog.tsx'
 import { UpsHistoryCharts } from './UpsHistoryCharts.tsx'
 import { UpsCard } from './UpsPanel.tsx'
@@ -21,7 +21,7 @@ async function runTest({ host, port, upsName }: UpsConnection): Promise<TestResu
 
 export default function UpsSettings() {
   const client = useQueryClient()
-  const connections = useQuery({ queryKey: [...UPS_QUERY_KEY, 'settings'], queryFn: getUpsConnections })
+  const connections = useQuery(upsConnectionsQuery)
   const statuses = useUpsList()
   const [editing, setEditing] = useState<UpsConnection | 'new' | null>(null)
   const [removing, setRemoving] = useState<UpsConnection | null>(null)
@@ -85,7 +85,8 @@ export default function UpsSettings() {
           title={`Remove ${removing.name}?`}
           confirmLabel="Remove UPS"
           target={{ kind: 'ups', id: removing.key }}
-          remove={() => removeUps(removing.key)}
+          version={removing.version}
+          remove={(version) => removeUps(removing.key, version)}
           onDone={() => {
             setRemoving(null)
             refresh()

@@ -9,6 +9,7 @@ import type {
   UpsTestResult,
 } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/api/request.ts'
+import type { Version } from '../../lib/api/versions.ts'
 import { useIsScopedUser } from '../auth/store.ts'
 
 /** The prefix of all query keys. A UPS belongs to no cluster. */
@@ -37,19 +38,22 @@ export function useUpsList() {
 export const getUpsHistory = (key: string, hours: number): Promise<UpsHistory> =>
   api.get('/api/ups/{key}/history', { path: { key }, query: { hours } })
 
-export const getUpsConnections = (): Promise<UpsConnectionList> => api.get('/api/ups/settings')
+export const upsConnectionsQuery = {
+  queryKey: [...UPS_QUERY_KEY, 'settings'],
+  queryFn: (): Promise<UpsConnectionList> => api.get('/api/ups/settings'),
+}
 
 export const testUps = (body: UpsTestRequest): Promise<UpsTestResult> =>
   api.post('/api/ups/test', { body, timeoutMs })
 
 /** Adds a UPS if `key` is undefined. */
-export const saveUps = (key: string | undefined, body: UpsRequest): Promise<UpsStatus> =>
+export const saveUps = (key: string | undefined, body: UpsRequest, version: Version): Promise<UpsStatus> =>
   key === undefined
     ? api.post('/api/ups', { body, timeoutMs })
-    : api.put('/api/ups/{key}', { path: { key }, body, timeoutMs })
+    : api.put('/api/ups/{key}', { path: { key }, body, version, timeoutMs })
 
-export const removeUps = (key: string): Promise<void> =>
-  api.delete('/api/ups/{key}', { path: { key }, timeoutMs })
+export const removeUps = (key: string, version: Version): Promise<void> =>
+  api.delete('/api/ups/{key}', { path: { key }, version, timeoutMs })
 
 export const setDemoPowerCut = (cut: boolean): Promise<void> =>
   api.put('/api/ups/demo/power', { body: { cut }, timeoutMs })

@@ -1,11 +1,13 @@
-import { useMutation } from '@tanstack/react-query'
-import { useState } from 'react'
 import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
 import { LITERAL_INPUT } from '../../components/forms/literalInput.ts'
+import { SecretField, type SecretInput, toSecretRequest } from '../../components/forms/SecretField.tsx'
 import { Select } from '../../components/forms/Select.tsx'
-import type { SearchEngineKind, SearchEngineView } from '../../contract/rest.gen.ts'
-import { saveWebSearch } from './api.ts'
+import type { SearchEngineKind, WebSearchView } from '../../contract/rest.gen.ts'
+import { useSettingsForm } from '../../hooks/useSettingsForm.ts'
+import { refetchQuery } from '../../lib/api/queryClient.ts'
+import type { Versioned } from '../../lib/api/versions.ts'
+import { saveWebSearch, webSearchQuery } from './api.ts'
 
 export const ENGINE_NAMES: Readonly<Record<SearchEngineKind, string>> = {
   brave: 'Brave Search',
@@ -13,27 +15,40 @@ export const ENGINE_NAMES: Readonly<Record<SearchEngineKind, string>> = {
 }
 
 interface Props {
-  readonly saved: SearchEngineView | null
+  readonly view: Versioned<WebSearchView>
   readonly onDone: () => void
   readonly onCancel: () => void
 }
 
 /** The server tests the engine before saving it. */
-export function SearchEngineForm({ saved, onDone, onCancel }: Props) {
-  const [engine, setEngine] = useState(saved?.engine ?? 'brave')
-  const [address, setAddress] = useState(saved?.engine === 'searXng' ? saved.address : '')
-  const [key, setKey] = useState('')
-  const save = useMutation({
-    mutationFn: () => saveWebSearch(engine === 'brave' ? { engine, key: key || null } : { engine, address }),
-    onSuccess: onDone,
+export function SearchEngineForm({ view, onDone, onCancel }: Props) {
+  const form = useSettingsForm({
+    stored: view,
+    toValues: ({ current }) => ({
+      engine: current?.engine ?? 'brave',
+      address: current?.engine === 'searXng' ? current.address : '',
+      key: '' as SecretInput,
+    }),
+    save: async ({ engine, address, key }, { version }) => {
+      await saveWebSearch(
+        engine === 'brave' ? { engine, key: toSecretRequest(key) } : { engine, address },
+        version,
+      )
+    },
+    reload: () => refetchQuery(webSearchQuery),
+    onSaved: onDone,
+    // The other fields belong to the engine.
+    keep: ({ engine, address }) => ({ engine, address }),
+    labels: { key: 'API key' },
   })
+  const { engine, address, key } = form.values
   return (
     <Form
       submitLabel="Test and save"
       busyLabel="Testing…"
-      busy={save.isPending}
-      error={save.error}
-      onSubmit={() => save.mutate()}
+      busy={form.isSaving}
+      error={form.error}
+      onSubmit={() => form.submit()}
       onCancel={onCancel}
     >
       <Select
@@ -42,26 +57,24 @@ export function SearchEngineForm({ saved, onDone, onCancel }: Props) {
         value={engine}
         options={Object.entries(ENGINE_NAMES)}
         onChange={(value) => {
-          save.reset()
-          setEngine(value === 'brave' ? 'brave' : 'searXng')
+          form.clearError()
+          form.update({ engine: value === 'brave' ? 'brave' : 'searXng' })
         }}
       />
       {engine === 'brave' ? (
-        <Field
-          {...LITERAL_INPUT}
-          key="key"
+        <SecretField
           label="API key"
-          type="password"
-          hint={saved?.hasKey ? 'Leave empty to keep the saved key.' : 'Create one at brave.com/search/api.'}
+          noun="key"
+          isSaved={form.loaded.current?.hasKey ?? false}
+          hint="Create one at brave.com/search/api."
           maxLength={1_000}
-          required={!saved?.hasKey}
+          required
           value={key}
-          onChange={(event) => setKey(event.target.value)}
+          onChange={(value) => form.update({ key: value })}
         />
       ) : (
         <Field
           {...LITERAL_INPUT}
-          key="address"
           label="Address"
           hint="SearXNG needs the json format in its settings.yml."
           placeholder="https://searx.example"
@@ -69,7 +82,7 @@ export function SearchEngineForm({ saved, onDone, onCancel }: Props) {
           maxLength={300}
           required
           value={address}
-          onChange={(event) => setAddress(event.target.value)}
+          onChange={(event) => form.update({ address: event.target.value })}
         />
       )}
     </Form>

@@ -3,6 +3,7 @@ import type { paths } from '../../contract/rest.gen.ts'
 import { localizeTimes } from '../timeZone.ts'
 import { DEFAULT_TIMEOUT_MS, sendRequest } from './http.ts'
 import { sendOnce } from './idempotency.ts'
+import { readVersion, toIfMatch, type Version, type Versioned } from './versions.ts'
 
 type Method = 'get' | 'post' | 'put' | 'patch' | 'delete'
 
@@ -17,6 +18,8 @@ interface TransportOptions extends Pick<FetchOptions<unknown>, 'pathSerializer' 
   readonly isRead?: boolean
   /** Asks the server to respond as soon as a long-running action has started. */
   readonly respondAsync?: boolean
+  /** The version of the setting that the user has edited. Sent as `If-Match`. */
+  readonly version?: Version
   readonly headers?: Readonly<Record<string, string>>
 }
 
@@ -61,7 +64,7 @@ const requestUnchecked = client.request as (
 /** Creates a client whose paths, parameters, bodies and results are those of the OpenAPI document. It throws `ApiError`. */
 export function createApi(authenticate: Authenticate, { isAnonymous = false } = {}) {
   function request(method: Method, url: string, parseAs: 'json' | 'stream', options: UntypedOptions = {}) {
-    const { path, query, signal, timeoutMs, isRead, respondAsync, headers, ...init } = options
+    const { path, query, signal, timeoutMs, isRead, respondAsync, version, headers, ...init } = options
     const send = (idempotencyKey?: string) =>
       authenticate((authHeaders) =>
         requestUnchecked(method, url, {
@@ -72,6 +75,7 @@ export function createApi(authenticate: Authenticate, { isAnonymous = false } = 
           headers: {
             'content-type': init.body instanceof Blob ? 'application/octet-stream' : undefined,
             'idempotency-key': idempotencyKey,
+            'if-match': toIfMatch(version),
             prefer: respondAsync ? 'respond-async' : undefined,
             ...authHeaders,
             ...headers,
@@ -80,7 +84,7 @@ export function createApi(authenticate: Authenticate, { isAnonymous = false } = 
       )
     return method === 'get' || isRead || isAnonymous
       ? send()
-      : sendOnce(JSON.stringify([method, url, path, query, init.body]), send)
+      : sendOnce(JSON.stringify([method, url, path, query, version, init.body]), send)
   }
 
   const createMethod =
@@ -88,12 +92,23 @@ export function createApi(authenticate: Authenticate, { isAnonymous = false } = 
     async <P extends PathFor<M>>(url: P, ...[options]: Arguments<paths[P][M]>) =>
       localizeTimes((await request(method, url, 'json', options)).data) as Result<paths[P][M]>
 
+  const createVersionedMethod =
+    <M extends Method>(method: M) =>
+    async <P extends PathFor<M>>(url: P, ...[options]: Arguments<paths[P][M]>) => {
+      const { data, response } = await request(method, url, 'json', options)
+      const body = localizeTimes(data as object | undefined)
+      return { ...body, version: readVersion(response) } as Versioned<NonNullable<Result<paths[P][M]>>>
+    }
+
   return {
     get: createMethod('get'),
     post: createMethod('post'),
     put: createMethod('put'),
     patch: createMethod('patch'),
     delete: createMethod('delete'),
+    /** Adds the response's `ETag` to the result, as `version`. */
+    getVersioned: createVersionedMethod('get'),
+    putVersioned: createVersionedMethod('put'),
     /** Returns the unread response, for text, files and streams. */
     send: async <M extends Method, P extends PathFor<M>>(
       method: M,

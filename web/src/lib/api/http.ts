@@ -14,6 +14,8 @@ export class ApiError extends Error {
   readonly traceId: string | null
   readonly commands: readonly string[]
   readonly secondFactor: SecondFactorPrompt | null
+  readonly changedFields: readonly string[]
+  readonly currentVersion: number
 
   constructor(status: number, details: ProblemDetails) {
     const validationErrors = Object.values(details.errors ?? {})
@@ -27,6 +29,8 @@ export class ApiError extends Error {
     this.traceId = details.traceId ?? null
     this.commands = details.fixCommands ?? []
     this.secondFactor = details.secondFactor ?? null
+    this.changedFields = details.changedFields ?? []
+    this.currentVersion = details.currentVersion ?? 0
   }
 }
 

@@ -1,4 +1,4 @@
-import { QueryClient } from '@tanstack/react-query'
+import { QueryClient, type QueryKey } from '@tanstack/react-query'
 import { ApiError } from './http.ts'
 
 const STALE_TIME_MS = 10_000
@@ -21,3 +21,18 @@ export function createQueryClient({ retry = true } = {}): QueryClient {
 }
 
 export const queryClient = createQueryClient()
+
+/** Loads a query again, however fresh it is, and returns its data. The components that show it are updated. */
+export const refetchQuery = <T>(query: {
+  readonly queryKey: QueryKey
+  readonly queryFn: () => Promise<T>
+}): Promise<T> => queryClient.fetchQuery({ ...query, staleTime: 0 })
+
+/** Puts the response of a save into its query, and returns it. */
+export function setQueryData<T>(
+  query: { readonly queryKey: QueryKey; readonly queryFn: () => Promise<T> },
+  data: T,
+): T {
+  queryClient.setQueryData(query.queryKey, data)
+  return data
+}

@@ -8,7 +8,7 @@ import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import { Wordmark } from '../../../components/Wordmark.tsx'
 import type { SetupState } from '../../../contract/rest.gen.ts'
 import { useSessionStore } from '../../../features/auth/store.ts'
-import { getNotifications } from '../../../features/notifications/api.ts'
+import { notificationsQuery } from '../../../features/notifications/api.ts'
 import { useDocumentTitle } from '../../../hooks/useDocumentTitle.ts'
 import { navigate } from '../../../lib/routing/navigation.ts'
 import type { PageProps } from '../../../lib/routing/pageProps.ts'
@@ -93,8 +93,7 @@ function Wizard({ state, stepId, onChanged }: WizardProps) {
   const step = steps[index]
   // The server's setup state does not include the notifications step.
   const notifications = useQuery({
-    queryKey: ['notifications'],
-    queryFn: () => getNotifications(),
+    ...notificationsQuery,
     enabled: index > steps.findIndex(({ id }) => id === 'notifications'),
   })
   // A skipped step gets no check mark.

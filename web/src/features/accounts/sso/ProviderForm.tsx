@@ -1,13 +1,17 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { type ChangeEvent, useState } from 'react'
+import type { ChangeEvent } from 'react'
 import { Checkbox } from '../../../components/forms/Checkbox.tsx'
 import { Field } from '../../../components/forms/Field.tsx'
 import { Form } from '../../../components/forms/Form.tsx'
+import { SecretField, type SecretInput, toSecretRequest } from '../../../components/forms/SecretField.tsx'
 import { Select } from '../../../components/forms/Select.tsx'
 import { StatusIcon } from '../../../components/status/StatusIcon.tsx'
 import type { OidcSettings, OidcSettingsRequest, OidcSettingsView } from '../../../contract/rest.gen.ts'
+import { useSettingsForm } from '../../../hooks/useSettingsForm.ts'
+import { refetchQuery, setQueryData } from '../../../lib/api/queryClient.ts'
+import type { Versioned } from '../../../lib/api/versions.ts'
 import { formatCount } from '../../../lib/format.ts'
-import { SSO_QUERY_KEY, saveSsoSettings, testSsoConnection } from './api.ts'
+import { saveSsoSettings, ssoQuery, testSsoConnection } from './api.ts'
 import { GroupMappings } from './GroupMappings.tsx'
 
 const DEFAULT_SETTINGS: OidcSettings = {
@@ -40,30 +44,43 @@ const trimSettings = (settings: OidcSettings): OidcSettings => ({
   mappings: settings.mappings.map((mapping) => ({ ...mapping, group: mapping.group.trim() })),
 })
 
-export function ProviderForm({ view }: { readonly view: OidcSettingsView }) {
-  const queryClient = useQueryClient()
-  const [settings, setSettings] = useState(view.settings ?? DEFAULT_SETTINGS)
-  const [secret, setSecret] = useState('')
-  // The server never sends a stored secret to another issuer.
-  const keepsSecret = view.hasClientSecret && view.settings?.issuer === settings.issuer.trim()
-  const buildRequest = (): OidcSettingsRequest => ({
-    settings: trimSettings(settings),
-    clientSecret: secret || null,
-  })
-  const test = useMutation({ mutationFn: () => testSsoConnection(buildRequest()) })
-  const save = useMutation({
-    mutationFn: () => saveSsoSettings(buildRequest()),
-    onSuccess: (saved) => {
-      setSecret('')
-      queryClient.setQueryData(SSO_QUERY_KEY, saved)
-      void queryClient.invalidateQueries({ queryKey: ['users'] })
-    },
-  })
+const LABELS = {
+  name: 'Provider name',
+  issuer: 'Issuer URL',
+  clientId: 'Client ID',
+  'client-secret': 'Client secret',
+  scopes: 'OAuth scopes',
+  sessionHours: 'Session length',
+  mappings: 'Group mappings',
+}
 
-  function update(change: Partial<OidcSettings>) {
-    setSettings({ ...settings, ...change })
+type Values = OidcSettings & { readonly secret: SecretInput }
+
+const toRequest = ({ secret, ...settings }: Values): OidcSettingsRequest => ({
+  settings: trimSettings(settings),
+  clientSecret: toSecretRequest(secret),
+})
+
+export function ProviderForm({ view }: { readonly view: Versioned<OidcSettingsView> }) {
+  const queryClient = useQueryClient()
+  const form = useSettingsForm({
+    stored: view,
+    toValues: (stored): Values => ({ ...(stored.settings ?? DEFAULT_SETTINGS), secret: '' }),
+    save: async (values, { version }) =>
+      setQueryData(ssoQuery, await saveSsoSettings(toRequest(values), version)),
+    reload: () => refetchQuery(ssoQuery),
+    onSaved: () => void queryClient.invalidateQueries({ queryKey: ['users'] }),
+    keep: ({ secret, issuer }) => (secret ? { issuer } : {}),
+    labels: LABELS,
+  })
+  const { values: settings, loaded } = form
+  // The server never sends a stored secret to another issuer.
+  const keepsSecret = loaded.hasClientSecret && loaded.settings?.issuer === settings.issuer.trim()
+  const test = useMutation({ mutationFn: () => testSsoConnection(toRequest(settings)) })
+
+  function update(change: Partial<Values>) {
+    form.update(change)
     test.reset()
-    save.reset()
   }
 
   const bindText = (name: TextSetting) => ({
@@ -78,19 +95,19 @@ export function ProviderForm({ view }: { readonly view: OidcSettingsView }) {
     <Form
       submitLabel="Save settings"
       busyLabel="Saving…"
-      busy={save.isPending}
-      error={save.error ?? test.error}
+      busy={form.isSaving}
+      error={form.error ?? test.error}
       onSubmit={() => {
         test.reset()
-        save.mutate()
+        form.submit()
       }}
       extraActions={
         <button
           type="button"
           className="btn"
-          disabled={test.isPending || save.isPending}
+          disabled={test.isPending || form.isSaving}
           onClick={() => {
-            save.reset()
+            form.clearError()
             test.mutate()
           }}
         >
@@ -112,17 +129,14 @@ export function ProviderForm({ view }: { readonly view: OidcSettingsView }) {
         {...bindText('issuer')}
       />
       <Field label="Client ID" {...bindText('clientId')} />
-      <Field
+      <SecretField
         label="Client secret"
-        type="password"
+        noun="secret"
         autoComplete="new-password"
-        hint={keepsSecret ? 'Leave empty to keep the stored secret.' : undefined}
-        required={view.hasClientSecret && !keepsSecret}
-        value={secret}
-        onChange={(event) => {
-          setSecret(event.target.value)
-          update({})
-        }}
+        isSaved={loaded.hasClientSecret}
+        isOutdated={!keepsSecret}
+        value={settings.secret}
+        onChange={(secret) => update({ secret })}
       />
       <Select
         label="Client authentication"
@@ -161,7 +175,7 @@ export function ProviderForm({ view }: { readonly view: OidcSettingsView }) {
           client. <span className="text-warn">{test.data.warnings.join(' ')}</span>
         </p>
       )}
-      {save.isSuccess && (
+      {form.isSaved && (
         <p role="status">
           <StatusIcon shape="disc" tone="good" /> Settings saved
         </p>

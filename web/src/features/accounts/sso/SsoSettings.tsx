@@ -4,17 +4,21 @@ import { Panel } from '../../../components/layout/Panel.tsx'
 import { RemoveDialog } from '../../../components/overlays/RemoveDialog.tsx'
 import { EmptyState } from '../../../components/status/EmptyState.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
-import { getSsoSettings, removeSsoSettings, SSO_QUERY_KEY } from './api.ts'
+import { removeSsoSettings, ssoQuery } from './api.ts'
 import { ProviderForm } from './ProviderForm.tsx'
 import { SignInTest } from './SignInTest.tsx'
 
 export default function SsoSettings() {
   const queryClient = useQueryClient()
-  const query = useQuery({ queryKey: SSO_QUERY_KEY, queryFn: getSsoSettings })
+  const query = useQuery(ssoQuery)
   const [removing, setRemoving] = useState(false)
-  const [isAdding, setAdding] = useState(false)
+  const [isFormOpen, setFormOpen] = useState(false)
+  // The form keeps its input if the provider is removed elsewhere.
+  if (query.data?.settings && !isFormOpen) {
+    setFormOpen(true)
+  }
   const addButton = (
-    <button type="button" className="btn btn-strong" onClick={() => setAdding(true)}>
+    <button type="button" className="btn btn-strong" onClick={() => setFormOpen(true)}>
       Set up single sign-on
     </button>
   )
@@ -32,7 +36,7 @@ export default function SsoSettings() {
       >
         <QueryBoundary query={query} subject="single sign-on settings">
           {(view) =>
-            view.settings || isAdding ? (
+            view.settings || isFormOpen ? (
               <ProviderForm view={view} />
             ) : (
               <EmptyState title="No provider" action={addButton}>
@@ -47,13 +51,14 @@ export default function SsoSettings() {
         <RemoveDialog
           title="Remove the provider?"
           confirmLabel="Remove provider"
+          version={query.data?.version}
           remove={removeSsoSettings}
           onClose={() => setRemoving(false)}
           onDone={() => {
-            setRemoving(false)
-            setAdding(false)
             // A reset also unmounts the form, which clears its fields.
-            void queryClient.resetQueries({ queryKey: SSO_QUERY_KEY })
+            void queryClient.resetQueries(ssoQuery)
+            setRemoving(false)
+            setFormOpen(false)
           }}
         >
           <p>

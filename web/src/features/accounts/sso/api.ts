@@ -5,16 +5,22 @@ import type {
   OidcSignInTest,
 } from '../../../contract/rest.gen.ts'
 import { api, confirmingApi } from '../../../lib/api/request.ts'
+import type { Version, Versioned } from '../../../lib/api/versions.ts'
 import { PROVIDER_TIMEOUT_MS, type SsoFlow } from '../../../lib/auth/sso.ts'
 
-export const SSO_QUERY_KEY = ['sso']
+export const ssoQuery = {
+  queryKey: ['sso'],
+  queryFn: (): Promise<Versioned<OidcSettingsView>> => api.getVersioned('/api/oidc'),
+}
 
-export const getSsoSettings = (): Promise<OidcSettingsView> => api.get('/api/oidc')
+export const saveSsoSettings = (
+  body: OidcSettingsRequest,
+  version: Version,
+): Promise<Versioned<OidcSettingsView>> =>
+  confirmingApi('change single sign-on').putVersioned('/api/oidc', { body, version })
 
-export const saveSsoSettings = (body: OidcSettingsRequest): Promise<OidcSettingsView> =>
-  confirmingApi('change single sign-on').put('/api/oidc', { body })
-
-export const removeSsoSettings = (): Promise<void> => confirmingApi('remove the provider').delete('/api/oidc')
+export const removeSsoSettings = (version: Version): Promise<void> =>
+  confirmingApi('remove the provider').delete('/api/oidc', { version })
 
 export const testSsoConnection = (body: OidcSettingsRequest): Promise<OidcConnectionTest> =>
   api.post('/api/oidc/test', { body, timeoutMs: PROVIDER_TIMEOUT_MS })

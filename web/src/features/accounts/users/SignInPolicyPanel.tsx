@@ -1,19 +1,20 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { Switch } from '../../../components/forms/Switch.tsx'
 import { Panel } from '../../../components/layout/Panel.tsx'
 import { Badge } from '../../../components/status/Badge.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
-import { getSignInPolicy, setSignInPolicy } from '../../auth/api.ts'
-
-const QUERY_KEY = ['sign-in-policy']
+import { useSettingsChange } from '../../../hooks/useSettingsForm.ts'
+import { refetchQuery, setQueryData } from '../../../lib/api/queryClient.ts'
+import { setSignInPolicy, signInPolicyQuery } from '../../auth/api.ts'
 
 export function SignInPolicyPanel() {
-  const queryClient = useQueryClient()
-  const policy = useQuery({ queryKey: QUERY_KEY, queryFn: getSignInPolicy })
-  const save = useMutation({
-    mutationFn: setSignInPolicy,
-    onSuccess: (saved) => queryClient.setQueryData(QUERY_KEY, saved),
+  const policy = useQuery(signInPolicyQuery)
+  const save = useSettingsChange({
+    stored: policy.data,
+    save: async (loaded, requireRecentSignIn: boolean) =>
+      setQueryData(signInPolicyQuery, await setSignInPolicy({ requireRecentSignIn }, loaded?.version)),
+    reload: () => refetchQuery(signInPolicyQuery),
   })
   return (
     <Panel title="Recent sign-in">
@@ -30,8 +31,8 @@ export function SignInPolicyPanel() {
               label="Require a recent sign-in to change access"
               description="Applies to users, passwords, API keys, wall links, connected apps and single sign-on. A confirmation is valid for 10 minutes. Scripts that sign in first keep working."
               checked={requireRecentSignIn}
-              disabled={save.isPending}
-              onChange={(checked) => save.mutate({ requireRecentSignIn: checked })}
+              disabled={save.isSaving}
+              onChange={save.submit}
             />
             <ErrorMessage error={save.error} />
           </div>

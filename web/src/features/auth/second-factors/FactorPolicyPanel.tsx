@@ -1,11 +1,17 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Checkbox } from '../../../components/forms/Checkbox.tsx'
+import { CurrentPasswordField, isPasswordError } from '../../../components/forms/CurrentPasswordField.tsx'
+import { Form } from '../../../components/forms/Form.tsx'
 import { DescriptionList } from '../../../components/layout/DescriptionList.tsx'
 import { Panel } from '../../../components/layout/Panel.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { RowButton } from '../../../components/RowButton.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import type { AccountRole, SecondFactorPolicyView } from '../../../contract/rest.gen.ts'
+import { useSettingsForm } from '../../../hooks/useSettingsForm.ts'
+import { refetchQuery } from '../../../lib/api/queryClient.ts'
+import type { Versioned } from '../../../lib/api/versions.ts'
 import { capitalize } from '../../../lib/format.ts'
 import { factorPolicyQuery, factorsQuery, resetFactors, setFactorPolicy } from './api.ts'
 import { PasswordDialog } from './PasswordDialog.tsx'
@@ -102,42 +108,53 @@ export function FactorPolicyPanel() {
 }
 
 interface PolicyDialogProps {
-  readonly policy: SecondFactorPolicyView
+  readonly policy: Versioned<SecondFactorPolicyView>
   readonly onDone: () => void
   readonly onClose: () => void
 }
 
 function PolicyDialog({ policy, onDone, onClose }: PolicyDialogProps) {
-  const [requiredRoles, setRequiredRoles] = useState(policy.requiredRoles)
-  const [operatorPasskeyApproval, setOperatorPasskeyApproval] = useState(policy.operatorPasskeyApproval)
+  const [password, setPassword] = useState('')
+  const form = useSettingsForm({
+    stored: policy,
+    toValues: ({ requiredRoles, operatorPasskeyApproval }) => ({ requiredRoles, operatorPasskeyApproval }),
+    save: (values, { version }) => setFactorPolicy({ ...values, password }, version),
+    reload: () => refetchQuery(factorPolicyQuery),
+    onSaved: onDone,
+  })
+  const { requiredRoles, operatorPasskeyApproval } = form.values
   return (
-    <PasswordDialog
-      title="Edit two-factor policy"
-      submitLabel="Save policy"
-      onSubmit={(password) =>
-        setFactorPolicy({ requiredRoles, operatorPasskeyApproval, password }).then(onDone)
-      }
-      onClose={onClose}
-    >
-      <p>Users who lack a required factor will be signed out, and must add one at their next sign-in.</p>
-      {ROLES.map(([role, name]) => (
+    <TitledDialog title="Edit two-factor policy" onClose={onClose}>
+      <Form
+        submitLabel="Save policy"
+        busy={form.isSaving}
+        error={isPasswordError(form.error) ? null : form.error}
+        onSubmit={() => form.submit()}
+        onCancel={onClose}
+      >
+        <p>Users who lack a required factor will be signed out, and must add one at their next sign-in.</p>
+        {ROLES.map(([role, name]) => (
+          <Checkbox
+            key={role}
+            label={`Require for ${name}`}
+            checked={requiredRoles.includes(role)}
+            onChange={(checked) =>
+              form.update({
+                requiredRoles: checked
+                  ? [...requiredRoles, role]
+                  : requiredRoles.filter((other) => other !== role),
+              })
+            }
+          />
+        ))}
         <Checkbox
-          key={role}
-          label={`Require for ${name}`}
-          checked={requiredRoles.includes(role)}
-          onChange={(checked) =>
-            setRequiredRoles(
-              checked ? [...requiredRoles, role] : requiredRoles.filter((other) => other !== role),
-            )
-          }
+          label="Let operators approve with a passkey"
+          hint="Every operator can then approve ORANGE actions without knowing the approval passphrase."
+          checked={operatorPasskeyApproval}
+          onChange={(checked) => form.update({ operatorPasskeyApproval: checked })}
         />
-      ))}
-      <Checkbox
-        label="Let operators approve with a passkey"
-        hint="Every operator can then approve ORANGE actions without knowing the approval passphrase."
-        checked={operatorPasskeyApproval}
-        onChange={setOperatorPasskeyApproval}
-      />
-    </PasswordDialog>
+        <CurrentPasswordField value={password} onChange={setPassword} error={form.error} />
+      </Form>
+    </TitledDialog>
   )
 }

@@ -8,6 +8,7 @@ import type {
   TotpSetupResponse,
 } from '../../../contract/rest.gen.ts'
 import { api } from '../../../lib/api/request.ts'
+import type { Version, Versioned } from '../../../lib/api/versions.ts'
 
 export const factorsQuery = {
   queryKey: ['second-factors'],
@@ -16,7 +17,7 @@ export const factorsQuery = {
 
 export const factorPolicyQuery = {
   queryKey: ['second-factor-policy'],
-  queryFn: (): Promise<SecondFactorPolicyView> => api.get('/api/auth/factor-policy'),
+  queryFn: (): Promise<Versioned<SecondFactorPolicyView>> => api.getVersioned('/api/auth/factor-policy'),
 }
 
 export const beginTotp = (password: string): Promise<TotpSetupResponse> =>
@@ -40,8 +41,8 @@ export const removePasskey = (id: string, password: string): Promise<void> =>
 export const replaceRecoveryCodes = (password: string): Promise<RecoveryCodesResponse> =>
   api.post('/api/auth/factors/recovery-codes', { body: { password } })
 
-export const setFactorPolicy = (policy: SecondFactorPolicyRequest): Promise<void> =>
-  api.put('/api/auth/factor-policy', { body: policy })
+export const setFactorPolicy = (policy: SecondFactorPolicyRequest, version: Version): Promise<void> =>
+  api.put('/api/auth/factor-policy', { body: policy, version })
 
 export const resetFactors = (user: string, password: string): Promise<void> =>
   api.post('/api/auth/users/{name}/reset-factors', { path: { name: user }, body: { password } })

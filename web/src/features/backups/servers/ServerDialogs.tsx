@@ -1,4 +1,4 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { Checkbox } from '../../../components/forms/Checkbox.tsx'
@@ -7,8 +7,10 @@ import { Form } from '../../../components/forms/Form.tsx'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import type { PbsProbeResponse, PbsServerSettings } from '../../../contract/rest.gen.ts'
-import { PBS_QUERY_KEY, probeServer, saveServer } from './api.ts'
-import { useServerSettings } from './useServerSettings.ts'
+import { useSettingsForm } from '../../../hooks/useSettingsForm.ts'
+import { refetchQuery } from '../../../lib/api/queryClient.ts'
+import type { Versioned } from '../../../lib/api/versions.ts'
+import { PBS_QUERY_KEY, probeServer, saveServer, serverSettingsQuery } from './api.ts'
 
 interface Props {
   readonly onClose: () => void
@@ -51,7 +53,7 @@ export function AddServerDialog({ onClose }: Props) {
 export function EditServerDialog({ serverKey, onClose }: Props & { readonly serverKey: string }) {
   return (
     <TitledDialog title="Edit connection" wide onClose={onClose}>
-      <QueryBoundary query={useServerSettings(serverKey)} subject="the connection">
+      <QueryBoundary query={useQuery(serverSettingsQuery(serverKey))} subject="the connection">
         {(settings) => <EditForm serverKey={serverKey} settings={settings} onClose={onClose} />}
       </QueryBoundary>
     </TitledDialog>
@@ -66,18 +68,12 @@ interface Draft {
   readonly mayBeOffline: boolean
 }
 
-function useConnectionDraft(serverKey: string | undefined, initial: Draft, onSaved: () => void) {
+function useRefreshAndClose(onClose: () => void) {
   const client = useQueryClient()
-  const [draft, setDraft] = useState(initial)
-  const save = useMutation({
-    mutationFn: () => saveServer(serverKey, draft),
-    onSuccess: async () => {
-      await client.invalidateQueries({ queryKey: PBS_QUERY_KEY })
-      onSaved()
-    },
-  })
-  const change = (values: Partial<Draft>) => setDraft((current) => ({ ...current, ...values }))
-  return { draft, change, save }
+  return async () => {
+    await client.invalidateQueries({ queryKey: PBS_QUERY_KEY })
+    onClose()
+  }
 }
 
 interface AddFormProps extends Props {
@@ -89,7 +85,12 @@ function AddForm({ probe, onBack, onClose }: AddFormProps) {
   // A certificate from a public CA is not pinned, so that renewals keep working.
   const fingerprint = probe.publiclyTrusted ? '' : probe.fingerprint
   const initial = { name: '', address: probe.address, fingerprint, token: '', mayBeOffline: false }
-  const { draft, change, save } = useConnectionDraft(undefined, initial, onClose)
+  const [draft, setDraft] = useState<Draft>(initial)
+  const change = (values: Partial<Draft>) => setDraft((current) => ({ ...current, ...values }))
+  const save = useMutation({
+    mutationFn: () => saveServer(undefined, draft, undefined),
+    onSuccess: useRefreshAndClose(onClose),
+  })
   const [isTrusted, setTrusted] = useState(probe.publiclyTrusted)
   return (
     <Form
@@ -131,20 +132,36 @@ function AddForm({ probe, onBack, onClose }: AddFormProps) {
 
 interface EditFormProps extends Props {
   readonly serverKey: string
-  readonly settings: PbsServerSettings
+  readonly settings: Versioned<PbsServerSettings>
 }
 
 function EditForm({ serverKey, settings, onClose }: EditFormProps) {
-  const { name, address, fingerprint, mayBeOffline, tokenId } = settings
-  const initial = { name, address, fingerprint: fingerprint ?? '', token: '', mayBeOffline }
-  const { draft, change, save } = useConnectionDraft(serverKey, initial, onClose)
+  const form = useSettingsForm({
+    stored: settings,
+    toValues: ({ name, address, fingerprint, mayBeOffline }): Draft => ({
+      name,
+      address,
+      fingerprint: fingerprint ?? '',
+      token: '',
+      mayBeOffline,
+    }),
+    save: async (values, { version }) => {
+      await saveServer(serverKey, values, version)
+    },
+    reload: () => refetchQuery(serverSettingsQuery(serverKey)),
+    onSaved: useRefreshAndClose(onClose),
+    keep: ({ token, address, fingerprint }) => (token ? { address, fingerprint } : {}),
+    labels: { token: 'API token', mayBeOffline: 'Sometimes powered off' },
+  })
+  const { values: draft, update: change } = form
+  const { tokenId } = form.loaded
   return (
     <Form
       submitLabel="Save connection"
       busyLabel="Saving…"
-      busy={save.isPending}
-      error={save.error}
-      onSubmit={() => save.mutate()}
+      busy={form.isSaving}
+      error={form.error}
+      onSubmit={() => form.submit()}
       onCancel={onClose}
     >
       <Field

@@ -1,4 +1,4 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { Panel } from '../../../components/layout/Panel.tsx'
@@ -11,17 +11,17 @@ import { StatusIcon } from '../../../components/status/StatusIcon.tsx'
 import type { PbsServerView } from '../../../contract/rest.gen.ts'
 import { formatCount, formatTimestamp } from '../../../lib/format.ts'
 import { useHasRole } from '../../auth/store.ts'
-import { PBS_QUERY_KEY, refreshServer, removeServer } from './api.ts'
+import { PBS_QUERY_KEY, refreshServer, removeServer, serverSettingsQuery } from './api.ts'
 import { DatastoreTables } from './DatastoreTables.tsx'
 import { JobTable } from './JobTable.tsx'
 import { EditServerDialog } from './ServerDialogs.tsx'
-import { useServerSettings } from './useServerSettings.ts'
 
 export function ServerPanel({ server }: { readonly server: PbsServerView }) {
   const client = useQueryClient()
   const isOperator = useHasRole('operator')
   const isAdmin = useHasRole('admin')
   const [dialog, setDialog] = useState<'edit' | 'remove' | null>(null)
+  const settings = useQuery({ ...serverSettingsQuery(server.key), enabled: dialog === 'remove' })
   const reload = () => client.invalidateQueries({ queryKey: PBS_QUERY_KEY })
   const refresh = useMutation({ mutationFn: () => refreshServer(server.key), onSuccess: reload })
   const facts = [
@@ -97,7 +97,9 @@ export function ServerPanel({ server }: { readonly server: PbsServerView }) {
           title={`Remove ${server.name}?`}
           confirmLabel="Remove server"
           target={{ kind: 'backupServer', id: [server.key, server.name] }}
-          remove={() => removeServer(server.key)}
+          disabled={settings.isLoading}
+          version={settings.data?.version}
+          remove={(version) => removeServer(server.key, version)}
           onDone={() => {
             setDialog(null)
             void reload()
@@ -143,6 +145,6 @@ function ConnectionTest({ server, onTested }: TestProps) {
 }
 
 function GrantCommands({ serverKey }: { readonly serverKey: string }) {
-  const { data, error } = useServerSettings(serverKey)
+  const { data, error } = useQuery(serverSettingsQuery(serverKey))
   return data ? <CommandSnippet commands={data.grantCommands} /> : <ErrorMessage error={error} />
 }

@@ -7,6 +7,7 @@ import type {
   PbsSnapshotPage,
 } from '../../../contract/rest.gen.ts'
 import { api } from '../../../lib/api/request.ts'
+import type { Version, Versioned } from '../../../lib/api/versions.ts'
 
 /** The prefix of all query keys. Backup servers belong to no cluster, so every finished action refreshes them. */
 export const PBS_QUERY_KEY = ['pbs', ''] as const
@@ -27,13 +28,22 @@ export const getSnapshots = (
 export const probeServer = (address: string): Promise<PbsProbeResponse> =>
   api.post('/api/pbs/probe', { body: { address }, timeoutMs })
 
-export const getServerSettings = (key: string): Promise<PbsServerSettings> =>
-  api.get('/api/pbs/{key}/settings', { path: { key } })
+/** For administrators only. */
+export const serverSettingsQuery = (key: string) => ({
+  queryKey: [...PBS_QUERY_KEY, key, 'settings'],
+  queryFn: (): Promise<Versioned<PbsServerSettings>> =>
+    api.getVersioned('/api/pbs/{key}/settings', { path: { key } }),
+})
 
 /** Adds a server if `key` is undefined. */
-export const saveServer = (key: string | undefined, body: PbsServerRequest): Promise<PbsServerView> =>
+export const saveServer = (
+  key: string | undefined,
+  body: PbsServerRequest,
+  version: Version,
+): Promise<PbsServerView> =>
   key === undefined
     ? api.post('/api/pbs', { body, timeoutMs })
-    : api.put('/api/pbs/{key}', { path: { key }, body, timeoutMs })
+    : api.put('/api/pbs/{key}', { path: { key }, body, version, timeoutMs })
 
-export const removeServer = (key: string): Promise<void> => api.delete('/api/pbs/{key}', { path: { key } })
+export const removeServer = (key: string, version: Version): Promise<void> =>
+  api.delete('/api/pbs/{key}', { path: { key }, version })

@@ -2,12 +2,11 @@ import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { type Connection, ConnectionPanel } from '../../../components/ConnectionPanel.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import type { CameraSettingsView, CamerasView } from '../../../contract/rest.gen.ts'
-import { deleteNvr, getCameraSettings, getCameras, testNvr } from '../api.ts'
+import { cameraSettingsQuery, deleteNvr, getCameras, testNvr } from '../api.ts'
 import { CameraRulesForm } from './CameraRulesForm.tsx'
 import { NvrForm } from './NvrForm.tsx'
 import './camera-settings.css'
 
-const QUERY_KEY = 'cameraSettings'
 const STATUS_INTERVAL_MS = 10_000
 
 function toConnection(view: CameraSettingsView, status: CamerasView | undefined): Connection | null {
@@ -30,14 +29,14 @@ function toConnection(view: CameraSettingsView, status: CamerasView | undefined)
 
 export default function CameraSettings() {
   const client = useQueryClient()
-  const settings = useQuery({ queryKey: [QUERY_KEY], queryFn: getCameraSettings })
+  const settings = useQuery(cameraSettingsQuery)
   const status = useQuery({
-    queryKey: [QUERY_KEY, 'status'],
+    queryKey: [...cameraSettingsQuery.queryKey, 'status'],
     queryFn: getCameras,
     enabled: Boolean(settings.data?.nvr),
     refetchInterval: STATUS_INTERVAL_MS,
   })
-  const refresh = () => void client.invalidateQueries({ queryKey: [QUERY_KEY] })
+  const refresh = () => void client.invalidateQueries(cameraSettingsQuery)
   return (
     <QueryBoundary subject="camera settings" query={settings}>
       {(view) => (
@@ -50,15 +49,14 @@ export default function CameraSettings() {
             connectLabel="Connect Frigate"
             removalText="This removes the cameras and stored passwords from Jarvis. Frigate is not changed."
             test={testNvr}
+            version={view.nvr?.version}
             remove={deleteNvr}
             renderForm={(onDone, onCancel) => (
               <NvrForm saved={view.nvr} onDone={onDone} onCancel={onCancel} />
             )}
             onChange={refresh}
           />
-          {(view.nvr !== null || view.cameras.length > 0) && (
-            <CameraRulesForm key={JSON.stringify(view.rules)} view={view} onChange={refresh} />
-          )}
+          {(view.nvr !== null || view.cameras.length > 0) && <CameraRulesForm view={view} />}
         </>
       )}
     </QueryBoundary>

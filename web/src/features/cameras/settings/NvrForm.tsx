@@ -1,17 +1,20 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Checkbox } from '../../../components/forms/Checkbox.tsx'
 import { Field } from '../../../components/forms/Field.tsx'
 import { Form } from '../../../components/forms/Form.tsx'
 import { LITERAL_INPUT } from '../../../components/forms/literalInput.ts'
+import { SecretField, type SecretInput, toSecretRequest } from '../../../components/forms/SecretField.tsx'
 import type { NvrView } from '../../../contract/rest.gen.ts'
+import { useSettingsForm } from '../../../hooks/useSettingsForm.ts'
 import { describeError } from '../../../lib/api/errors.ts'
-import { type ServerConnection, updateNvr } from '../api.ts'
+import { refetchQuery } from '../../../lib/api/queryClient.ts'
+import { UNSAVED_VERSION } from '../../../lib/api/versions.ts'
+import { cameraSettingsQuery, type ServerConnection, updateNvr } from '../api.ts'
 
 interface Draft {
   readonly address: string
   readonly user: string
-  readonly password: string
+  readonly password: SecretInput
   readonly fingerprint: string
 }
 
@@ -32,7 +35,7 @@ const toDraft = (saved: SavedConnection | null | undefined): Draft => ({
 const toConnection = ({ address, user, password, fingerprint }: Draft): ServerConnection => ({
   address,
   user: user || null,
-  password: user === '' ? '' : password || null,
+  password: user === '' ? '' : toSecretRequest(password),
   fingerprint: fingerprint || null,
 })
 
@@ -42,35 +45,49 @@ interface Props {
   readonly onCancel: () => void
 }
 
+const toValues = (saved: NvrView | null) => ({
+  nvr: toDraft(saved),
+  broker: toDraft(saved?.broker),
+  topic: saved?.broker?.topic ?? 'frigate',
+})
+
 export function NvrForm({ saved, onDone, onCancel }: Props) {
-  const save = useMutation({ mutationFn: updateNvr, onSuccess: onDone })
-  const [nvr, setNvr] = useState(toDraft(saved))
-  const [broker, setBroker] = useState(toDraft(saved?.broker))
-  const [topic, setTopic] = useState(saved?.broker?.topic ?? 'frigate')
   const [skipTest, setSkipTest] = useState(false)
-  const send = () =>
-    save.mutate({
-      ...toConnection(nvr),
-      broker: broker.address.trim() ? { ...toConnection(broker), topic } : null,
-      skipTest,
-    })
+  const form = useSettingsForm({
+    stored: saved,
+    toValues,
+    save: ({ nvr, broker, topic }, loaded) =>
+      updateNvr(
+        {
+          ...toConnection(nvr),
+          broker: broker.address.trim() ? { ...toConnection(broker), topic } : null,
+          skipTest,
+        },
+        loaded?.version ?? UNSAVED_VERSION,
+      ),
+    reload: async () => (await refetchQuery(cameraSettingsQuery)).nvr,
+    onSaved: onDone,
+    keep: ({ nvr, broker }) => ({ ...(nvr.password ? { nvr } : {}), ...(broker.password ? { broker } : {}) }),
+    labels: { nvr: 'Frigate', 'broker-password': 'Broker password' },
+  })
+  const { nvr, broker, topic } = form.values
   return (
     <Form
       submitLabel="Connect"
       busyLabel="Connecting…"
-      busy={save.isPending}
-      error={save.error}
-      onSubmit={send}
+      busy={form.isSaving}
+      error={form.error}
+      onSubmit={() => form.submit()}
       onCancel={onCancel}
     >
       <ConnectionFields
         serverName="Frigate"
         draft={nvr}
-        hasPassword={saved?.hasPassword ?? false}
+        hasPassword={form.loaded?.hasPassword ?? false}
         example="http://frigate.lan:5000"
         hint="Port 5000 has no authentication. Port 8971 needs https:// and a password."
         required
-        onChange={setNvr}
+        onChange={(draft) => form.update({ nvr: draft })}
       />
       <details open={broker.address !== ''}>
         <summary>MQTT broker (optional)</summary>
@@ -81,20 +98,20 @@ export function NvrForm({ saved, onDone, onCancel }: Props) {
           <ConnectionFields
             serverName="Broker"
             draft={broker}
-            hasPassword={saved?.broker?.hasPassword ?? false}
+            hasPassword={form.loaded?.broker?.hasPassword ?? false}
             example="mqtts://broker.lan:8883"
-            onChange={setBroker}
+            onChange={(draft) => form.update({ broker: draft })}
           />
           <Field
             label="Topic"
             value={topic}
-            onChange={(event) => setTopic(event.target.value)}
+            onChange={(event) => form.update({ topic: event.target.value })}
             hint="Frigate’s topic_prefix."
             maxLength={100}
           />
         </div>
       </details>
-      {describeError(save.error).code === 'CAMERAS_SILENT' && (
+      {describeError(form.error).code === 'CAMERAS_SILENT' && (
         <Checkbox
           label="Save even though the test failed"
           checked={skipTest}
@@ -137,24 +154,21 @@ function ConnectionFields({
         maxLength={300}
         required={required}
       />
-      <div className="field-row">
-        <Field
-          {...LITERAL_INPUT}
-          label={`${serverName} user (optional)`}
-          value={draft.user}
-          onChange={(event) => onChange({ ...draft, user: event.target.value })}
-          maxLength={100}
-        />
-        <Field
-          {...LITERAL_INPUT}
-          label={`${serverName} password`}
-          type="password"
-          value={draft.password}
-          onChange={(event) => onChange({ ...draft, password: event.target.value })}
-          hint={hasPassword ? 'Leave empty to keep the current password.' : undefined}
-          maxLength={500}
-        />
-      </div>
+      <Field
+        {...LITERAL_INPUT}
+        label={`${serverName} user (optional)`}
+        value={draft.user}
+        onChange={(event) => onChange({ ...draft, user: event.target.value })}
+        maxLength={100}
+      />
+      <SecretField
+        label={`${serverName} password`}
+        noun="password"
+        isSaved={hasPassword}
+        value={draft.password}
+        onChange={(password) => onChange({ ...draft, password })}
+        maxLength={500}
+      />
       {encrypted && (
         <Field
           {...LITERAL_INPUT}

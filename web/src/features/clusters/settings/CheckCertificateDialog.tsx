@@ -1,4 +1,4 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { Checkbox } from '../../../components/forms/Checkbox.tsx'
@@ -6,8 +6,10 @@ import { Form } from '../../../components/forms/Form.tsx'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import type { ClusterListing, ProbeResponse } from '../../../contract/rest.gen.ts'
+import { useSettingsChange } from '../../../hooks/useSettingsForm.ts'
 import { ApiError } from '../../../lib/api/http.ts'
-import { getClusterSettings, probeCluster, updateCluster } from '../api.ts'
+import type { Version } from '../../../lib/api/versions.ts'
+import { clusterSettingsQuery, probeCluster, updateCluster } from '../api.ts'
 import { CertificateDetails } from '../connect/CertificateDetails.tsx'
 
 interface Props {
@@ -19,7 +21,7 @@ interface Props {
 const normalize = (fingerprint: string) => fingerprint.replace(/[: ]/g, '').toUpperCase()
 
 async function checkCertificate(key: string) {
-  const { endpoints, fingerprints } = await getClusterSettings(key)
+  const { endpoints, fingerprints, version } = await clusterSettingsQuery(key).queryFn()
   // The stored address comes before the learned ones.
   const [address] = endpoints
   if (address === undefined) {
@@ -31,7 +33,7 @@ async function checkCertificate(key: string) {
     fingerprints.length === 0
       ? probe.publiclyTrusted
       : fingerprints.map(normalize).includes(normalize(probe.fingerprint))
-  return { probe, isKnown }
+  return { probe, isKnown, version }
 }
 
 /** Lets an administrator compare and trust a changed certificate without entering the token again. */
@@ -46,7 +48,7 @@ export function CheckCertificateDialog({ cluster, onClose, onDone }: Props) {
   return (
     <TitledDialog title={`Certificate of ${cluster.name}`} onClose={onClose}>
       <QueryBoundary subject="the certificate" query={query}>
-        {({ probe, isKnown }) =>
+        {({ probe, isKnown, version }) =>
           isKnown ? (
             <Form submitLabel="Close" onSubmit={onClose}>
               <p>Jarvis already trusts the certificate of {probe.address}.</p>
@@ -56,6 +58,7 @@ export function CheckCertificateDialog({ cluster, onClose, onDone }: Props) {
               key={probe.fingerprint}
               cluster={cluster}
               probe={probe}
+              version={version}
               onClose={onClose}
               onDone={onDone}
             />
@@ -66,13 +69,22 @@ export function CheckCertificateDialog({ cluster, onClose, onDone }: Props) {
   )
 }
 
-function TrustForm({ cluster, probe, onClose, onDone }: Props & { readonly probe: ProbeResponse }) {
+interface TrustProps extends Props {
+  readonly probe: ProbeResponse
+  readonly version: Version
+}
+
+function TrustForm({ cluster, probe, version, onClose, onDone }: TrustProps) {
   const queryClient = useQueryClient()
   const [compared, setCompared] = useState(false)
-  const trust = useMutation({
-    mutationFn: () => updateCluster(cluster.key, { fingerprint: probe.fingerprint, sameCluster: true }),
-    onSuccess: () => {
-      void queryClient.invalidateQueries({ queryKey: ['clusterSettings', cluster.key] })
+  const trust = useSettingsChange({
+    stored: { version },
+    save: async (loaded) => {
+      await updateCluster(cluster.key, { fingerprint: probe.fingerprint, sameCluster: true }, loaded.version)
+    },
+    reload: async (currentVersion) => ({ version: currentVersion }),
+    onSaved: () => {
+      void queryClient.invalidateQueries(clusterSettingsQuery(cluster.key))
       onDone()
     },
   })
@@ -80,10 +92,10 @@ function TrustForm({ cluster, probe, onClose, onDone }: Props & { readonly probe
     <Form
       submitLabel="Trust certificate"
       busyLabel="Connecting…"
-      busy={trust.isPending}
+      busy={trust.isSaving}
       canSubmit={compared}
       error={trust.error}
-      onSubmit={() => trust.mutate()}
+      onSubmit={() => trust.submit()}
       onCancel={onClose}
     >
       <p>The certificate has changed, and Jarvis sends its token only after you trust it.</p>

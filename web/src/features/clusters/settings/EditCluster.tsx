@@ -1,4 +1,4 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Checkbox } from '../../../components/forms/Checkbox.tsx'
 import { Field } from '../../../components/forms/Field.tsx'
@@ -7,8 +7,11 @@ import { DescriptionList } from '../../../components/layout/DescriptionList.tsx'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import type { ClusterListing, ClusterSettings } from '../../../contract/rest.gen.ts'
+import { useSettingsForm } from '../../../hooks/useSettingsForm.ts'
 import { describeError } from '../../../lib/api/errors.ts'
-import { getClusterSettings, updateCluster } from '../api.ts'
+import { refetchQuery } from '../../../lib/api/queryClient.ts'
+import type { Versioned } from '../../../lib/api/versions.ts'
+import { clusterSettingsQuery, updateCluster } from '../api.ts'
 import { extractToken } from '../connect/connectionDraft.ts'
 
 interface Props {
@@ -18,10 +21,7 @@ interface Props {
 }
 
 export function EditCluster({ cluster, onClose, onDone }: Props) {
-  const query = useQuery({
-    queryKey: ['clusterSettings', cluster.key],
-    queryFn: () => getClusterSettings(cluster.key),
-  })
+  const query = useQuery(clusterSettingsQuery(cluster.key))
   return (
     <TitledDialog title={`Edit ${cluster.name}`} onClose={onClose}>
       <QueryBoundary subject="cluster settings" query={query}>
@@ -31,36 +31,44 @@ export function EditCluster({ cluster, onClose, onDone }: Props) {
   )
 }
 
-function ClusterForm({ settings, onClose, onDone }: Omit<Props, 'cluster'> & { settings: ClusterSettings }) {
+function ClusterForm({
+  settings,
+  onClose,
+  onDone,
+}: Omit<Props, 'cluster'> & { settings: Versioned<ClusterSettings> }) {
   const queryClient = useQueryClient()
-  const [name, setName] = useState<string | null>(null)
-  const [token, setToken] = useState('')
-  const [address, setAddress] = useState('')
-  const [fingerprint, setFingerprint] = useState('')
   const [sameCluster, setSameCluster] = useState(false)
-  // At the unchanged address, a confirmed fingerprint replaces entering the token again.
-  const needsConfirmation = fingerprint.trim() !== '' && address.trim() === '' && token === ''
-  const save = useMutation({
-    mutationFn: () =>
-      updateCluster(settings.key, {
-        ...(name === null || name.trim() === settings.name ? {} : { name: name.trim() }),
-        ...(token ? { token: extractToken(token, settings.tokenId) } : {}),
+  const query = clusterSettingsQuery(settings.key)
+  const form = useSettingsForm({
+    stored: settings,
+    // The endpoints are not edited, but a conflict shows where an entered token would go.
+    toValues: ({ name, endpoints }) => ({ name, endpoints, token: '', address: '', fingerprint: '' }),
+    save: async ({ name, token, address, fingerprint }, loaded) => {
+      const change = {
+        ...(name.trim() === loaded.name ? {} : { name: name.trim() }),
+        ...(token ? { token: extractToken(token, loaded.tokenId) } : {}),
         ...(address.trim() ? { address: address.trim() } : {}),
         ...(fingerprint.trim() ? { fingerprint: fingerprint.trim() } : {}),
         ...(sameCluster ? { sameCluster } : {}),
-      }),
-    onSuccess: () => {
-      void queryClient.invalidateQueries({ queryKey: ['clusterSettings', settings.key] })
+      }
+      await updateCluster(loaded.key, change, loaded.version)
+    },
+    reload: () => refetchQuery(query),
+    onSaved: () => {
+      void queryClient.invalidateQueries(query)
       onDone()
     },
   })
+  const { name, token, address, fingerprint } = form.values
+  // At the unchanged address, a confirmed fingerprint replaces entering the token again.
+  const needsConfirmation = fingerprint.trim() !== '' && address.trim() === '' && token === ''
   return (
     <Form
       submitLabel="Save"
       busyLabel="Saving…"
-      busy={save.isPending}
-      error={save.error}
-      onSubmit={() => save.mutate()}
+      busy={form.isSaving}
+      error={form.error}
+      onSubmit={() => form.submit()}
       onCancel={onClose}
     >
       <DescriptionList
@@ -72,8 +80,8 @@ function ClusterForm({ settings, onClose, onDone }: Omit<Props, 'cluster'> & { s
       />
       <Field
         label="Name"
-        value={name ?? settings.name}
-        onChange={(event) => setName(event.target.value)}
+        value={name}
+        onChange={(event) => form.update({ name: event.target.value })}
         maxLength={64}
         required
       />
@@ -81,7 +89,7 @@ function ClusterForm({ settings, onClose, onDone }: Omit<Props, 'cluster'> & { s
         label="New token"
         type="password"
         value={token}
-        onChange={(event) => setToken(event.target.value)}
+        onChange={(event) => form.update({ token: event.target.value })}
         className="mono"
         hint="Leave empty to keep the current token."
         placeholder="USER@REALM!NAME=SECRET"
@@ -91,7 +99,7 @@ function ClusterForm({ settings, onClose, onDone }: Omit<Props, 'cluster'> & { s
       <Field
         label="New address"
         value={address}
-        onChange={(event) => setAddress(event.target.value)}
+        onChange={(event) => form.update({ address: event.target.value })}
         hint="Needed only if the nodes' addresses have changed."
         autoComplete="off"
         autoCapitalize="none"
@@ -100,7 +108,7 @@ function ClusterForm({ settings, onClose, onDone }: Omit<Props, 'cluster'> & { s
       <Field
         label="New fingerprint"
         value={fingerprint}
-        onChange={(event) => setFingerprint(event.target.value)}
+        onChange={(event) => form.update({ fingerprint: event.target.value })}
         className="mono"
         hint={
           <>
@@ -111,7 +119,7 @@ function ClusterForm({ settings, onClose, onDone }: Omit<Props, 'cluster'> & { s
         autoComplete="off"
         spellCheck={false}
       />
-      {(sameCluster || needsConfirmation || describeError(save.error).code === 'CLUSTER_OTHER') && (
+      {(sameCluster || needsConfirmation || describeError(form.error).code === 'CLUSTER_OTHER') && (
         <Checkbox
           label="This is the same cluster with new certificates"
           checked={sameCluster}

@@ -1,24 +1,33 @@
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Field } from '../../../components/forms/Field.tsx'
 import { Panel } from '../../../components/layout/Panel.tsx'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
-import type { HomeEntityView, HomeSettings } from '../../../contract/rest.gen.ts'
+import type { HomeEntityView } from '../../../contract/rest.gen.ts'
+import { useSettingsChange } from '../../../hooks/useSettingsForm.ts'
 import { formatCount } from '../../../lib/format.ts'
-import { searchEntities, updateHomeSettings } from '../api.ts'
+import { searchEntities } from '../api.ts'
+import { HOME_EDITING, type HomeSetup, saveHomeSettings } from './homeEditing.ts'
 
-interface Props {
-  readonly settings: HomeSettings
-  readonly onChange: () => void
+interface EntityChange {
+  readonly id: string
+  /** Null removes the entity. */
+  readonly name: string | null
 }
 
-export function ExposedEntities({ settings, onChange }: Props) {
-  const update = useMutation({ mutationFn: updateHomeSettings, onSuccess: onChange })
+export function ExposedEntities({ setup }: { readonly setup: HomeSetup }) {
+  const update = useSettingsChange({
+    ...HOME_EDITING,
+    stored: setup,
+    save: (loaded, { id, name }: EntityChange) => {
+      const others = loaded.settings.entities.filter((entity) => entity.id !== id)
+      return saveHomeSettings(loaded, { entities: name === null ? others : [...others, { id, name }] })
+    },
+  })
   const [adding, setAdding] = useState(false)
-  const exposed = settings.entities
-  const save = (next: HomeSettings['entities']) => update.mutate({ ...settings, entities: next })
+  const exposed = update.loaded.settings.entities
   return (
     <Panel title="Exposed entities">
       <div className="stack">
@@ -37,8 +46,8 @@ export function ExposedEntities({ settings, onChange }: Props) {
                 <button
                   type="button"
                   className="btn btn-danger"
-                  disabled={update.isPending}
-                  onClick={() => void save(exposed.filter((entity) => entity.id !== id))}
+                  disabled={update.isSaving}
+                  onClick={() => update.submit({ id, name: null })}
                 >
                   Remove<span className="sr-only"> {name}</span>
                 </button>
@@ -56,8 +65,8 @@ export function ExposedEntities({ settings, onChange }: Props) {
           <TitledDialog title="Expose entities" onClose={() => setAdding(false)}>
             <EntityPicker
               exposedIds={exposed.map(({ id }) => id)}
-              busy={update.isPending}
-              onSelect={({ id, name }) => void save([...exposed, { id, name: name.slice(0, 60) }])}
+              busy={update.isSaving}
+              onSelect={({ id, name }) => update.submit({ id, name: name.slice(0, 60) })}
             />
             <ErrorMessage error={update.error} />
             <div className="dialog-actions">

@@ -2,13 +2,16 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Field } from '../../../components/forms/Field.tsx'
 import { Form } from '../../../components/forms/Form.tsx'
+import { SecretField, type SecretInput, toSecretRequest } from '../../../components/forms/SecretField.tsx'
 import { Panel } from '../../../components/layout/Panel.tsx'
-import { ConfirmDialog } from '../../../components/overlays/TitledDialog.tsx'
+import { RemoveDialog } from '../../../components/overlays/RemoveDialog.tsx'
 import { RowButton } from '../../../components/RowButton.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { StatusIcon } from '../../../components/status/StatusIcon.tsx'
 import type { HomeSetupView } from '../../../contract/rest.gen.ts'
-import { connectHome, disconnectHome, testHome } from '../api.ts'
+import { useSettingsForm } from '../../../hooks/useSettingsForm.ts'
+import { refetchQuery } from '../../../lib/api/queryClient.ts'
+import { connectHome, disconnectHome, homeSettingsQuery, testHome } from '../api.ts'
 
 interface Props {
   readonly setup: HomeSetupView
@@ -34,20 +37,28 @@ const describeInstance = ({ name, version }: HomeSetupView['link']) =>
   name && `${[name, version && `version ${version}`].filter(Boolean).join(', ')}.`
 
 /** The server tests the connection before saving it. */
-export function HomeAssistantConnection({ setup: { link, address }, admin, onChange }: Props) {
-  const [url, setUrl] = useState(link.simulated ? '' : (address ?? ''))
-  const [token, setToken] = useState('')
+export function HomeAssistantConnection({ setup, admin, onChange }: Props) {
+  const { link, address } = setup
   const [confirmingDisconnect, setConfirmingDisconnect] = useState(false)
   const canDisconnect = address !== null && !link.simulated
   const test = useMutation({ mutationFn: testHome, onSettled: onChange })
-  const onSuccess = () => {
+  const onChanged = () => {
     test.reset()
-    setToken('')
     setConfirmingDisconnect(false)
     onChange()
   }
-  const connect = useMutation({ mutationFn: () => connectHome(url, token), onSuccess })
-  const disconnect = useMutation({ mutationFn: disconnectHome, onSuccess })
+  const form = useSettingsForm({
+    stored: setup,
+    toValues: (stored) => ({
+      address: stored.link.simulated ? '' : (stored.address ?? ''),
+      token: '' as SecretInput,
+    }),
+    save: (values, loaded) =>
+      connectHome(values.address, toSecretRequest(values.token), loaded.connectionVersion),
+    reload: () => refetchQuery(homeSettingsQuery),
+    onSaved: onChanged,
+    keep: (values) => (values.token ? values : {}),
+  })
   const testButton = admin && address !== null && (
     <RowButton
       label={test.isPending ? 'Testing…' : 'Test'}
@@ -73,9 +84,9 @@ export function HomeAssistantConnection({ setup: { link, address }, admin, onCha
           <Form
             submitLabel="Connect"
             busyLabel="Connecting…"
-            busy={connect.isPending}
-            error={connect.error}
-            onSubmit={() => connect.mutate()}
+            busy={form.isSaving}
+            error={form.error}
+            onSubmit={() => form.submit()}
             extraActions={
               canDisconnect && (
                 <button
@@ -90,8 +101,8 @@ export function HomeAssistantConnection({ setup: { link, address }, admin, onCha
           >
             <Field
               label="Address"
-              value={url}
-              onChange={(event) => setUrl(event.target.value)}
+              value={form.values.address}
+              onChange={(event) => form.update({ address: event.target.value })}
               className="mono"
               placeholder="http://homeassistant.local:8123"
               inputMode="url"
@@ -101,31 +112,29 @@ export function HomeAssistantConnection({ setup: { link, address }, admin, onCha
               spellCheck={false}
               required
             />
-            <Field
+            <SecretField
               label="Long-lived access token"
-              type="password"
-              value={token}
-              onChange={(event) => setToken(event.target.value)}
-              className="mono"
+              noun="token"
+              isSaved={canDisconnect}
+              value={form.values.token}
+              onChange={(token) => form.update({ token })}
               hint="Create it under Profile → Security, preferably in a separate account."
               maxLength={2_000}
-              autoComplete="off"
-              spellCheck={false}
               required
             />
           </Form>
         )}
         {confirmingDisconnect && (
-          <ConfirmDialog
+          <RemoveDialog
             title="Disconnect Home Assistant?"
             confirmLabel="Disconnect"
-            busy={disconnect.isPending}
+            version={setup.connectionVersion}
+            remove={disconnectHome}
+            onDone={onChanged}
             onClose={() => setConfirmingDisconnect(false)}
-            onConfirm={() => disconnect.mutate()}
           >
             <p>This deletes the token and the list of exposed entities. Residents are kept.</p>
-            <ErrorMessage error={disconnect.error} />
-          </ConfirmDialog>
+          </RemoveDialog>
         )}
       </div>
     </Panel>

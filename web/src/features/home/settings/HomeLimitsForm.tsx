@@ -1,39 +1,38 @@
-import { useMutation } from '@tanstack/react-query'
-import { useState } from 'react'
 import { Field } from '../../../components/forms/Field.tsx'
 import { Form } from '../../../components/forms/Form.tsx'
 import { Panel } from '../../../components/layout/Panel.tsx'
-import type { HomeSettings } from '../../../contract/rest.gen.ts'
-import { updateHomeSettings } from '../api.ts'
-
-interface Props {
-  readonly settings: HomeSettings
-  readonly unit: string
-  readonly onChange: () => void
-}
+import { useSettingsForm } from '../../../hooks/useSettingsForm.ts'
+import { HOME_EDITING, type HomeSetup, saveHomeSettings } from './homeEditing.ts'
 
 /** The allowed thermostat range and service domains. */
-export function HomeLimitsForm({ settings, unit, onChange }: Props) {
-  const save = useMutation({ mutationFn: updateHomeSettings, onSuccess: onChange })
-  const [min, setMin] = useState(String(settings.leastTemperature))
-  const [max, setMax] = useState(String(settings.mostTemperature))
-  const [domains, setDomains] = useState(settings.domains.join(', '))
-  const draft = {
-    ...settings,
-    leastTemperature: Number(min),
-    mostTemperature: Number(max),
-    domains: domains.split(/[\s,]+/).filter(Boolean),
-  }
+export function HomeLimitsForm({ setup }: { readonly setup: HomeSetup }) {
+  const { unit } = setup
+  const form = useSettingsForm({
+    ...HOME_EDITING,
+    stored: setup,
+    toValues: ({ settings }) => ({
+      leastTemperature: String(settings.leastTemperature),
+      mostTemperature: String(settings.mostTemperature),
+      domains: settings.domains.join(', '),
+    }),
+    save: (values, loaded) =>
+      saveHomeSettings(loaded, {
+        leastTemperature: Number(values.leastTemperature),
+        mostTemperature: Number(values.mostTemperature),
+        domains: values.domains.split(/[\s,]+/).filter(Boolean),
+      }),
+  })
+  const { leastTemperature: min, mostTemperature: max, domains } = form.values
   return (
     <Panel title="Limits">
       <div className="stack">
         <Form
           submitLabel="Save limits"
           busyLabel="Saving…"
-          busy={save.isPending}
-          canSubmit={JSON.stringify(draft) !== JSON.stringify(settings)}
-          error={save.error}
-          onSubmit={() => save.mutate(draft)}
+          busy={form.isSaving}
+          canSubmit={form.isChanged}
+          error={form.error}
+          onSubmit={() => form.submit()}
         >
           <div className="field-row">
             <Field
@@ -41,7 +40,7 @@ export function HomeLimitsForm({ settings, unit, onChange }: Props) {
               type="number"
               step={0.5}
               value={min}
-              onChange={(event) => setMin(event.target.value)}
+              onChange={(event) => form.update({ leastTemperature: event.target.value })}
               required
             />
             <Field
@@ -49,14 +48,14 @@ export function HomeLimitsForm({ settings, unit, onChange }: Props) {
               type="number"
               step={0.5}
               value={max}
-              onChange={(event) => setMax(event.target.value)}
+              onChange={(event) => form.update({ mostTemperature: event.target.value })}
               required
             />
           </div>
           <Field
             label="Allowed service domains"
             value={domains}
-            onChange={(event) => setDomains(event.target.value)}
+            onChange={(event) => form.update({ domains: event.target.value })}
             className="mono"
             hint="Every call needs confirmation. Locks and thermostats have their own tools."
             autoComplete="off"

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 
 import { useHasRole } from '../../auth/store.ts'
-import { getHomeSettings } from '../api.ts'
+import { homeSettingsQuery } from '../api.ts'
 import { ExposedEntities } from './ExposedEntities.tsx'
 import { HomeAssistantConnection } from './HomeAssistantConnection.tsx'
 import { HomeLimitsForm } from './HomeLimitsForm.tsx'
@@ -12,8 +12,7 @@ const CONNECTING_POLL_INTERVAL_MS = 1_000
 
 export default function HomeSettings() {
   const query = useQuery({
-    queryKey: ['homeSettings'],
-    queryFn: getHomeSettings,
+    ...homeSettingsQuery,
     refetchInterval: ({ state }) =>
       state.data?.link.state === 'connecting' ? CONNECTING_POLL_INTERVAL_MS : false,
   })
@@ -26,20 +25,11 @@ export default function HomeSettings() {
           <HomeAssistantConnection setup={setup} admin={admin} onChange={reload} />
           {admin && setup.address !== null && (
             <>
-              <ExposedEntities settings={setup.settings} onChange={reload} />
-              <HomeLimitsForm
-                key={[
-                  setup.settings.leastTemperature,
-                  setup.settings.mostTemperature,
-                  ...setup.settings.domains,
-                ].join()}
-                settings={setup.settings}
-                unit={setup.unit}
-                onChange={reload}
-              />
+              <ExposedEntities setup={setup} />
+              <HomeLimitsForm setup={setup} />
             </>
           )}
-          {admin && <ResidentList settings={setup.settings} onChange={reload} />}
+          {admin && <ResidentList setup={setup} />}
         </>
       )}
     </QueryBoundary>

@@ -2,27 +2,40 @@ import { useState } from 'react'
 import { Field } from '../../../components/forms/Field.tsx'
 import { Form } from '../../../components/forms/Form.tsx'
 import type { Resident } from '../../../contract/rest.gen.ts'
+import { useSettingsForm } from '../../../hooks/useSettingsForm.ts'
+import { replaceNamed } from '../../../lib/replaceNamed.ts'
+import { HOME_EDITING, type HomeSetup, savePresence } from './homeEditing.ts'
 
 interface Props {
-  readonly resident: Resident
-  readonly busy: boolean
-  readonly error: unknown
-  readonly onSave: (person: Resident) => void
-  readonly onCancel: () => void
+  readonly setup: HomeSetup
+  /** Null adds a resident. */
+  readonly resident: Resident | null
+  readonly onClose: () => void
 }
 
+const NEW_RESIDENT: Resident = { name: '', entity: null, phone: null, face: null }
+
 /** One presence source per resident is enough. */
-export function ResidentForm({ resident, busy, error, onSave, onCancel }: Props) {
-  const [person, setPerson] = useState(resident)
-  const set = (change: Partial<Resident>) => setPerson((current) => ({ ...current, ...change }))
+export function ResidentForm({ setup, resident, onClose }: Props) {
+  const [opened] = useState(setup)
+  const form = useSettingsForm({
+    ...HOME_EDITING,
+    stored: opened,
+    toValues: ({ settings }) =>
+      settings.presence.people.find(({ name }) => name === resident?.name) ?? resident ?? NEW_RESIDENT,
+    save: (values, loaded) =>
+      savePresence(loaded, { people: replaceNamed(loaded.settings.presence.people, resident, values) }),
+    onSaved: onClose,
+  })
+  const { values: person, update: set } = form
   return (
     <Form
       submitLabel="Save"
       busyLabel="Saving…"
-      busy={busy}
-      error={error}
-      onSubmit={() => onSave(person)}
-      onCancel={onCancel}
+      busy={form.isSaving}
+      error={form.error}
+      onSubmit={() => form.submit()}
+      onCancel={onClose}
     >
       <Field
         label="Name"

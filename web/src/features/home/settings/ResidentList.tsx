@@ -1,4 +1,3 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Select } from '../../../components/forms/Select.tsx'
 import { Switch } from '../../../components/forms/Switch.tsx'
@@ -6,34 +5,29 @@ import { Panel } from '../../../components/layout/Panel.tsx'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { HomeSettings, Resident } from '../../../contract/rest.gen.ts'
+import { useSettingsChange } from '../../../hooks/useSettingsForm.ts'
 import { useClusterStore } from '../../clusters/store.ts'
-import { updateHomeSettings } from '../api.ts'
+import { HOME_EDITING, type HomeSetup, savePresence } from './homeEditing.ts'
 import { ResidentForm } from './ResidentForm.tsx'
 
-interface Props {
-  readonly settings: HomeSettings
-  readonly onChange: () => void
-}
+type Presence = HomeSettings['presence']
 
-const emptyResident: Resident = { name: '', entity: null, phone: null, face: null }
-
-export function ResidentList({ settings, onChange }: Props) {
-  const update = useMutation({
-    mutationFn: updateHomeSettings,
-    onSuccess: () => {
-      setEditingIndex(null)
-      onChange()
-    },
+export function ResidentList({ setup }: { readonly setup: HomeSetup }) {
+  const update = useSettingsChange({
+    ...HOME_EDITING,
+    stored: setup,
+    save: (loaded, getChange: (current: Presence) => Partial<Presence>) =>
+      savePresence(loaded, getChange(loaded.settings.presence)),
   })
-  const [editingIndex, setEditingIndex] = useState<number | null>(null)
-  const { presence } = settings
+  const [edited, setEdited] = useState<Resident | 'new' | null>(null)
+  const { presence } = update.loaded.settings
   const { people } = presence
   const clusters = useClusterStore((state) => state.clusters)
   const nodes = Object.entries(clusters).flatMap(([key, { header, nodes: all }]) =>
     [...(all?.keys() ?? [])].map((node) => [`${key}/${node}`, `${node} (${header.name})`] as const),
   )
-  const save = (change: Partial<HomeSettings['presence']>) =>
-    update.mutate({ ...settings, presence: { ...presence, ...change } })
+  const remove = ({ name }: Resident) =>
+    update.submit((current) => ({ people: current.people.filter((person) => person.name !== name) }))
   const from = presence.node === null ? '' : `${presence.cluster}/${presence.node}`
   return (
     <Panel title="Residents">
@@ -42,11 +36,11 @@ export function ResidentList({ settings, onChange }: Props) {
           label="Track presence"
           description={`History is kept for ${presence.keepDays} days. Turning this off deletes it; presence events stay until they expire.`}
           checked={presence.on}
-          disabled={update.isPending}
-          onChange={(on) => void save({ on })}
+          disabled={update.isSaving}
+          onChange={(on) => update.submit(() => ({ on }))}
         />
         <ul className="rows" aria-label="Residents">
-          {people.map((person, i) => (
+          {people.map((person) => (
             <li key={person.name}>
               <div className="row-main">
                 <b>{person.name}</b>
@@ -58,16 +52,16 @@ export function ResidentList({ settings, onChange }: Props) {
                 <button
                   type="button"
                   className="btn"
-                  disabled={update.isPending}
-                  onClick={() => setEditingIndex(i)}
+                  disabled={update.isSaving}
+                  onClick={() => setEdited(person)}
                 >
                   Edit<span className="sr-only"> {person.name}</span>
                 </button>
                 <button
                   type="button"
                   className="btn btn-danger"
-                  disabled={update.isPending}
-                  onClick={() => void save({ people: people.filter((_, index) => index !== i) })}
+                  disabled={update.isSaving}
+                  onClick={() => remove(person)}
                 >
                   Remove<span className="sr-only"> {person.name}</span>
                 </button>
@@ -76,7 +70,7 @@ export function ResidentList({ settings, onChange }: Props) {
           ))}
         </ul>
         <div className="form-buttons">
-          <button type="button" className="btn" onClick={() => setEditingIndex(people.length)}>
+          <button type="button" className="btn" onClick={() => setEdited('new')}>
             Add resident
           </button>
         </div>
@@ -87,26 +81,20 @@ export function ResidentList({ settings, onChange }: Props) {
             options={[['', 'None'], ...nodes]}
             onChange={(value) => {
               const [cluster = null, node = null] = value === '' ? [] : value.split('/')
-              void save({ cluster, node })
+              update.submit(() => ({ cluster, node }))
             }}
           />
         )}
-        {editingIndex === null && <ErrorMessage error={update.error} />}
-        {editingIndex !== null && (
+        <ErrorMessage error={update.error} />
+        {edited && (
           <TitledDialog
-            title={people[editingIndex]?.name ?? 'Add resident'}
-            onClose={() => setEditingIndex(null)}
+            title={edited === 'new' ? 'Add resident' : edited.name}
+            onClose={() => setEdited(null)}
           >
             <ResidentForm
-              resident={people[editingIndex] ?? emptyResident}
-              busy={update.isPending}
-              error={update.error}
-              onSave={(person) =>
-                void save({
-                  people: [...people.slice(0, editingIndex), person, ...people.slice(editingIndex + 1)],
-                })
-              }
-              onCancel={() => setEditingIndex(null)}
+              setup={setup}
+              resident={edited === 'new' ? null : edited}
+              onClose={() => setEdited(null)}
             />
           </TitledDialog>
         )}

@@ -1,16 +1,32 @@
 import { useState } from 'react'
 import { Panel } from '../../../components/layout/Panel.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
+import { useSettingsChange } from '../../../hooks/useSettingsForm.ts'
 import { useHasRole } from '../../auth/store.ts'
+import { THRESHOLD_EDITING } from '../thresholdEditing.ts'
 import { FileSystemAlertDialog } from './FileSystemAlertDialog.tsx'
 import { LargestFolders } from './LargestFolders.tsx'
-import { type FileSystemRef, IGNORED, useFileSystemThreshold } from './useFileSystemThreshold.ts'
+import {
+  type FileSystemRef,
+  IGNORED,
+  saveFileSystemThreshold,
+  useFileSystemThreshold,
+} from './useFileSystemThreshold.ts'
 
 /** What fills a guest's file system, and the choice to expect it to be full. Only operators can look inside guests. */
 export function FileSystemPanel(fileSystem: FileSystemRef) {
   const { cluster, target, mountPoint } = fileSystem
   const isOperator = useHasRole('operator')
-  const { own, canEdit, save } = useFileSystemThreshold(fileSystem)
+  const { page, own, canEdit } = useFileSystemThreshold(fileSystem)
+  const ignore = useSettingsChange({
+    ...THRESHOLD_EDITING,
+    stored: page,
+    save: async (loaded) => {
+      if (loaded) {
+        await saveFileSystemThreshold(loaded, fileSystem, IGNORED)
+      }
+    },
+  })
   const [isEditing, setEditing] = useState(false)
   if (!isOperator) {
     return null
@@ -23,8 +39,8 @@ export function FileSystemPanel(fileSystem: FileSystemRef) {
       <button
         type="button"
         className="btn btn-small"
-        disabled={save.isPending}
-        onClick={() => save.mutate(IGNORED)}
+        disabled={ignore.isSaving}
+        onClick={() => ignore.submit()}
       >
         Ignore
       </button>
@@ -32,7 +48,7 @@ export function FileSystemPanel(fileSystem: FileSystemRef) {
   )
   return (
     <Panel title={`Largest folders of ${mountPoint}`} actions={actions}>
-      <ErrorMessage error={save.error} />
+      <ErrorMessage error={ignore.error} />
       {own?.ignored && <p role="status">This file system is ignored from the next check on.</p>}
       <LargestFolders cluster={cluster} vmid={Number(target.split('/')[1])} mountPoint={mountPoint} />
       {isEditing && <FileSystemAlertDialog {...fileSystem} onClose={() => setEditing(false)} />}

@@ -1,8 +1,9 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import type { AlertThreshold } from '../../../contract/rest.gen.ts'
 import { useHasRole, useIsScopedUser } from '../../auth/store.ts'
-import { getMonitorSettings, MONITOR_SETTINGS_KEY, updateMonitorSettings } from '../api.ts'
-import { applyThresholdChange, GUEST_DISK, getFileSystemMeasure } from '../thresholds.ts'
+import { monitorSettingsQuery } from '../api.ts'
+import { saveThreshold, type ThresholdPage } from '../thresholdEditing.ts'
+import { GUEST_DISK, getFileSystemMeasure } from '../thresholds.ts'
 
 export interface FileSystemRef {
   readonly cluster: string
@@ -20,30 +21,30 @@ export const IGNORED: AlertThreshold = {
   ignored: true,
 }
 
-/** The thresholds of one file system, those that it would inherit, and a way to change them. */
-export function useFileSystemThreshold({ cluster, target, mountPoint }: FileSystemRef) {
-  const client = useQueryClient()
-  const isAdmin = useHasRole('admin')
-  const isScoped = useIsScopedUser()
-  const { data } = useQuery({
-    queryKey: MONITOR_SETTINGS_KEY,
-    queryFn: getMonitorSettings,
-    enabled: !isScoped,
-  })
-  const key = { target: `${cluster} ${target}`, measure: getFileSystemMeasure(mountPoint) }
-  const save = useMutation({
-    // The request replaces all thresholds, so it starts from the current ones.
-    mutationFn: async (threshold: AlertThreshold | null) =>
-      updateMonitorSettings(
-        applyThresholdChange((await getMonitorSettings()).settings, { ...key, threshold }),
-      ),
-    onSuccess: (page) => client.setQueryData(MONITOR_SETTINGS_KEY, page),
-  })
-  const ofGuest = data?.settings.targets[key.target]
+const getKey = ({ cluster, target, mountPoint }: FileSystemRef) => ({
+  target: `${cluster} ${target}`,
+  measure: getFileSystemMeasure(mountPoint),
+})
+
+/** The thresholds of one file system, and those that it would inherit. */
+export function findFileSystemThreshold(page: ThresholdPage | undefined, fileSystem: FileSystemRef) {
+  const key = getKey(fileSystem)
+  const ofGuest = page?.settings.targets[key.target]
   return {
     own: ofGuest?.[key.measure],
-    inherited: ofGuest?.[GUEST_DISK] ?? data?.measures.find(({ name }) => name === GUEST_DISK)?.now,
-    canEdit: isAdmin && data !== undefined,
-    save,
+    inherited: ofGuest?.[GUEST_DISK] ?? page?.measures.find(({ name }) => name === GUEST_DISK)?.now,
   }
+}
+
+export const saveFileSystemThreshold = (
+  page: ThresholdPage,
+  fileSystem: FileSystemRef,
+  threshold: AlertThreshold | null,
+) => saveThreshold(page, { ...getKey(fileSystem), threshold })
+
+export function useFileSystemThreshold(fileSystem: FileSystemRef) {
+  const isAdmin = useHasRole('admin')
+  const isScoped = useIsScopedUser()
+  const page = useQuery({ ...monitorSettingsQuery, enabled: !isScoped }).data
+  return { page, own: findFileSystemThreshold(page, fileSystem).own, canEdit: isAdmin && page !== undefined }
 }

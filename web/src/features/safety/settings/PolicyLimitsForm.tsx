@@ -1,56 +1,62 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { useState } from 'react'
 import { Field } from '../../../components/forms/Field.tsx'
 import { Form } from '../../../components/forms/Form.tsx'
 import { DescriptionList } from '../../../components/layout/DescriptionList.tsx'
 import { StatusIcon } from '../../../components/status/StatusIcon.tsx'
-import type { Policy } from '../../../contract/rest.gen.ts'
+import type { PolicyView } from '../../../contract/rest.gen.ts'
+import { useSettingsForm } from '../../../hooks/useSettingsForm.ts'
 import { describeError } from '../../../lib/api/errors.ts'
+import { refetchQuery, setQueryData } from '../../../lib/api/queryClient.ts'
+import type { Versioned } from '../../../lib/api/versions.ts'
 import { useHasRole } from '../../auth/store.ts'
-import { updatePolicy } from '../api.ts'
+import { policyQuery, savePolicy } from '../api.ts'
 import { findInvalidLimit, type LimitInputs, policyLimits, withLimits } from './policyLimits.ts'
 
+interface Props {
+  readonly view: Versioned<PolicyView>
+}
+
+const LABELS = Object.fromEntries(policyLimits.map(({ limit, label }) => [limit, label]))
+
 /** The rate limits and the approval timeout. They are read-only for operators. */
-export function PolicyLimitsForm({ policy }: { policy: Policy }) {
+export function PolicyLimitsForm({ view }: Props) {
   const isAdmin = useHasRole('admin')
   if (isAdmin) {
-    return <EditableLimits policy={policy} />
+    return <EditableLimits view={view} />
   }
   return (
     <div className="settings-facts">
-      <DescriptionList rows={policyLimits.map(({ limit, label }) => [label, String(policy[limit])])} />
+      <DescriptionList rows={policyLimits.map(({ limit, label }) => [label, String(view.policy[limit])])} />
     </div>
   )
 }
 
-function EditableLimits({ policy }: { policy: Policy }) {
-  const queryClient = useQueryClient()
-  const [inputs, setInputs] = useState<LimitInputs>({})
-  const save = useMutation({
-    mutationFn: () => updatePolicy(withLimits(inputs)),
-    onSuccess: async () => {
-      await queryClient.invalidateQueries({ queryKey: ['policy'] })
-      setInputs({})
-    },
+function EditableLimits({ view }: Props) {
+  const form = useSettingsForm({
+    stored: view,
+    toValues: ({ policy }): LimitInputs =>
+      Object.fromEntries(policyLimits.map(({ limit }) => [limit, String(policy[limit])])),
+    save: async (inputs, { policy, version }) =>
+      setQueryData(policyQuery, await savePolicy(withLimits(inputs)(policy), version)),
+    reload: () => refetchQuery(policyQuery),
+    labels: LABELS,
   })
-  const errorMessage = save.error ? describeError(save.error).message : ''
-  const invalidLimit = findInvalidLimit(save.error)
-  const hasChanges = Object.keys(inputs).length > 0
+  const errorMessage = form.error ? describeError(form.error).message : ''
+  const invalidLimit = findInvalidLimit(form.error)
   return (
     <Form
       submitLabel="Save limits"
       busyLabel="Saving…"
-      busy={save.isPending}
-      canSubmit={hasChanges}
-      error={invalidLimit === null ? save.error : null}
-      onSubmit={() => save.mutate()}
+      busy={form.isSaving}
+      canSubmit={form.isChanged}
+      error={invalidLimit === null ? form.error : null}
+      onSubmit={() => form.submit()}
     >
       {policyLimits.map(({ limit, label, hint }) => (
         <Field
           key={limit}
           label={label}
-          value={inputs[limit] ?? String(policy[limit])}
-          onChange={(event) => setInputs({ ...inputs, [limit]: event.target.value })}
+          value={form.values[limit]}
+          onChange={(event) => form.update({ [limit]: event.target.value })}
           hint={hint}
           error={invalidLimit === limit ? errorMessage : null}
           inputMode="numeric"
@@ -60,7 +66,7 @@ function EditableLimits({ policy }: { policy: Policy }) {
           required
         />
       ))}
-      {save.isSuccess && !hasChanges && (
+      {form.isSaved && (
         <p role="status">
           <StatusIcon shape="disc" tone="good" /> Limits saved.
         </p>

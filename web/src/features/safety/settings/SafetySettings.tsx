@@ -2,14 +2,14 @@ import { useQuery } from '@tanstack/react-query'
 import { Panel } from '../../../components/layout/Panel.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import { formatTimestamp } from '../../../lib/format.ts'
-import { getPolicy } from '../api.ts'
+import { policyQuery } from '../api.ts'
 import { ApprovalPassphrase } from './ApprovalPassphrase.tsx'
 import { PolicyLimitsForm } from './PolicyLimitsForm.tsx'
 import { TargetRuleList } from './TargetRuleList.tsx'
 
 /** The safety gate's policy. Administrators can edit it, and operators can view it. */
 export default function SafetySettings() {
-  const query = useQuery({ queryKey: ['policy'], queryFn: getPolicy })
+  const query = useQuery(policyQuery)
   const refresh = () => void query.refetch()
   return (
     <>
@@ -34,7 +34,7 @@ export default function SafetySettings() {
               onChanged={refresh}
             />
             <Panel title="Limits">
-              <PolicyLimitsForm policy={view.policy} />
+              <PolicyLimitsForm view={view} />
             </Panel>
             <p className="dim">
               {view.by === null || view.at === null

@@ -4,6 +4,7 @@ import { RemoveDialog } from '../../../components/overlays/RemoveDialog.tsx'
 import { RowButton } from '../../../components/RowButton.tsx'
 import { Badge } from '../../../components/status/Badge.tsx'
 import type { PolicyView, TargetRule } from '../../../contract/rest.gen.ts'
+import type { Versioned } from '../../../lib/api/versions.ts'
 import { useHasRole } from '../../auth/store.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 import { updatePolicy } from '../api.ts'
@@ -14,7 +15,7 @@ interface Props {
   readonly list: RuleListName
   readonly title: string
   readonly description: string
-  readonly view: PolicyView
+  readonly view: Versioned<PolicyView>
   readonly onChanged: () => void
 }
 

@@ -73,7 +73,7 @@ export const getReadOnlyRules = (
     configuredProtected,
     configuredTwoPersons: configuredSecondApprover,
     selfProtected: jarvisTargets,
-  }: PolicyView,
+  }: Omit<PolicyView, 'version'>,
   list: RuleListName,
 ): readonly (readonly [TargetRule, 'Runs Jarvis' | 'Configuration'])[] => {
   const configured = list === 'protected' ? configuredProtected : configuredSecondApprover

@@ -1,13 +1,14 @@
-import { useMutation } from '@tanstack/react-query'
-import { useState } from 'react'
-import { Checkbox } from '../../../components/forms/Checkbox.tsx'
 import { Field } from '../../../components/forms/Field.tsx'
 import { Form } from '../../../components/forms/Form.tsx'
 import { LITERAL_INPUT } from '../../../components/forms/literalInput.ts'
+import { SecretField, type SecretInput, toSecretRequest } from '../../../components/forms/SecretField.tsx'
 import { Select } from '../../../components/forms/Select.tsx'
 import { Details } from '../../../components/layout/Details.tsx'
 import type { SpeechServerView } from '../../../contract/rest.gen.ts'
-import { type SpeechServerKind, saveSpeechServer } from './api.ts'
+import { useSettingsForm } from '../../../hooks/useSettingsForm.ts'
+import { refetchQuery } from '../../../lib/api/queryClient.ts'
+import { UNSAVED_VERSION } from '../../../lib/api/versions.ts'
+import { type SpeechServerKind, saveSpeechServer, speechServersQuery } from './api.ts'
 import { findSpeechApi, PRICE_UNITS, SPEECH_APIS } from './speechApis.ts'
 
 interface Props {
@@ -19,44 +20,52 @@ interface Props {
 
 /** The server tests the connection before saving it. */
 export function SpeechServerForm({ kind, saved, onDone, onCancel }: Props) {
-  const [option, setOption] = useState(findSpeechApi(kind, saved?.api))
-  const [address, setAddress] = useState(saved?.address ?? '')
-  const [model, setModel] = useState(saved?.model ?? '')
-  const [voice, setVoice] = useState(saved?.voice ?? '')
-  const [price, setPrice] = useState(saved?.price ? String(saved.price) : '')
-  const [key, setKey] = useState('')
-  const [deletesKey, setDeletesKey] = useState(false)
-  const save = useMutation({
-    mutationFn: () =>
-      saveSpeechServer(kind, {
-        address,
-        api: option.api,
-        model: option.defaultModel ? model : null,
-        voice: option.voice ? voice : null,
-        price: Number(price),
-        key: deletesKey ? '' : key || null,
-      }),
-    onSuccess: onDone,
+  const form = useSettingsForm({
+    stored: saved,
+    toValues: (stored) => ({
+      api: findSpeechApi(kind, stored?.api).api,
+      address: stored?.address ?? '',
+      model: stored?.model ?? '',
+      voice: stored?.voice ?? '',
+      price: stored?.price ? String(stored.price) : '',
+      key: '' as SecretInput,
+    }),
+    save: async (values, loaded) => {
+      const { defaultModel, voice } = findSpeechApi(kind, values.api)
+      const request = {
+        ...values,
+        model: defaultModel ? values.model : null,
+        voice: voice ? values.voice : null,
+        price: Number(values.price),
+        key: toSecretRequest(values.key),
+      }
+      await saveSpeechServer(kind, request, loaded?.version ?? UNSAVED_VERSION)
+    },
+    reload: async () => {
+      const { speechToText, textToSpeech } = await refetchQuery(speechServersQuery)
+      return kind === 'speech-to-text' ? speechToText : textToSpeech
+    },
+    onSaved: onDone,
+    keep: ({ key, address }) => (key ? { address } : {}),
+    labels: { api: 'Server type', key: 'API key' },
   })
+  const { address, model, voice, price, key } = form.values
+  const option = findSpeechApi(kind, form.values.api)
   return (
     <Form
       submitLabel="Test and save"
       busyLabel="Testing…"
-      busy={save.isPending}
-      error={save.error}
-      onSubmit={() => save.mutate()}
+      busy={form.isSaving}
+      error={form.error}
+      onSubmit={() => form.submit()}
       onCancel={onCancel}
     >
       <Select
         label="Server type"
         value={option.api}
         options={SPEECH_APIS[kind].map(({ api, label }) => [api, label] as const)}
-        onChange={(api) => {
-          setOption(findSpeechApi(kind, api))
-          // Each type has its own names.
-          setModel('')
-          setVoice('')
-        }}
+        // Each type has its own models and voices.
+        onChange={(api) => form.update({ api: findSpeechApi(kind, api).api, model: '', voice: '' })}
       />
       <Field
         {...LITERAL_INPUT}
@@ -71,7 +80,7 @@ export function SpeechServerForm({ kind, saved, onDone, onCancel }: Props) {
         maxLength={300}
         required
         value={address}
-        onChange={(event) => setAddress(event.target.value)}
+        onChange={(event) => form.update({ address: event.target.value })}
       />
       {option.voice && (
         <Field
@@ -81,22 +90,17 @@ export function SpeechServerForm({ kind, saved, onDone, onCancel }: Props) {
           maxLength={100}
           required={!option.voice.defaultName}
           value={voice}
-          onChange={(event) => setVoice(event.target.value)}
+          onChange={(event) => form.update({ voice: event.target.value })}
         />
       )}
-      <Field
-        {...LITERAL_INPUT}
+      <SecretField
         label="API key (optional)"
-        type="password"
-        hint={saved?.hasKey ? 'Leave empty to keep the saved key.' : undefined}
+        noun="key"
+        isSaved={form.loaded?.hasKey ?? false}
         maxLength={1_000}
-        disabled={deletesKey}
         value={key}
-        onChange={(event) => setKey(event.target.value)}
+        onChange={(value) => form.update({ key: value })}
       />
-      {saved?.hasKey && (
-        <Checkbox label="Delete the saved key" checked={deletesKey} onChange={setDeletesKey} />
-      )}
       <Details title={option.defaultModel ? 'Model and price' : 'Price'}>
         {option.defaultModel && (
           <Field
@@ -105,7 +109,7 @@ export function SpeechServerForm({ kind, saved, onDone, onCancel }: Props) {
             placeholder={option.defaultModel}
             maxLength={100}
             value={model}
-            onChange={(event) => setModel(event.target.value)}
+            onChange={(event) => form.update({ model: event.target.value })}
           />
         )}
         <Field
@@ -115,7 +119,7 @@ export function SpeechServerForm({ kind, saved, onDone, onCancel }: Props) {
           step="any"
           placeholder="0"
           value={price}
-          onChange={(event) => setPrice(event.target.value)}
+          onChange={(event) => form.update({ price: event.target.value })}
         />
       </Details>
     </Form>

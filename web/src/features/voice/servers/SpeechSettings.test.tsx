@@ -16,6 +16,7 @@ const xtts: SpeechServerView = {
   configured: false,
   isWorking: false,
   lastError: null,
+  version: 1,
 }
 const view = (textToSpeech: SpeechServerView | null) => ({
   status: 200,
@@ -60,7 +61,7 @@ it.each([
   renderWithProviders(<SpeechSettings />)
   await click(/^Edit/)
   if (deletes) {
-    fireEvent.click(screen.getByLabelText('Delete the saved key'))
+    fireEvent.click(screen.getByLabelText('Remove the saved key'))
   }
   await click('Test and save')
   await expect.poll(() => requests.find(({ method }) => method === 'PUT')?.body).toMatchObject({ key })

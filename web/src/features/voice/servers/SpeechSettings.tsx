@@ -3,7 +3,7 @@ import { type Connection, ConnectionPanel } from '../../../components/Connection
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import type { SpeechServerView } from '../../../contract/rest.gen.ts'
-import { getSpeechServers, removeSpeechServer, type SpeechServerKind, testSpeechServer } from './api.ts'
+import { removeSpeechServer, type SpeechServerKind, speechServersQuery, testSpeechServer } from './api.ts'
 import { SpeechServerForm } from './SpeechServerForm.tsx'
 import { findSpeechApi, PRICE_UNITS } from './speechApis.ts'
 
@@ -38,7 +38,7 @@ function toConnection(kind: SpeechServerKind, server: SpeechServerView): Connect
 }
 
 export default function SpeechSettings() {
-  const query = useQuery({ queryKey: ['voice', 'servers'], queryFn: getSpeechServers })
+  const query = useQuery(speechServersQuery)
   return (
     <QueryBoundary subject="speech servers" query={query}>
       {({ speechToText, textToSpeech, error }) => (
@@ -64,7 +64,8 @@ function SpeechServerPanel({ kind, server }: PanelProps) {
       {...TEXTS[kind]}
       connection={server && toConnection(kind, server)}
       test={() => testSpeechServer(kind)}
-      remove={() => removeSpeechServer(kind)}
+      version={server?.version}
+      remove={(version) => removeSpeechServer(kind, version)}
       renderForm={(onDone, onCancel) => (
         <SpeechServerForm kind={kind} saved={server} onDone={onDone} onCancel={onCancel} />
       )}

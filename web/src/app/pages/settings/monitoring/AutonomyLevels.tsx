@@ -1,4 +1,4 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useShallow } from 'zustand/react/shallow'
 import { OptionList } from '../../../../components/forms/OptionList.tsx'
 import { Select } from '../../../../components/forms/Select.tsx'
@@ -9,8 +9,10 @@ import { useHasRole } from '../../../../features/auth/store.ts'
 import { formatRunbookName } from '../../../../features/automation/runbookDisplay.ts'
 import { useRunbooks } from '../../../../features/automation/useRunbooks.ts'
 import { useClusterStore } from '../../../../features/clusters/store.ts'
-import { getMonitorStatus, updateAutonomy } from '../../../../features/problems/api.ts'
+import { monitorStatusQuery, updateAutonomy } from '../../../../features/problems/api.ts'
 import { AUTONOMY_LEVELS } from '../../../../features/problems/autonomyLevels.ts'
+import { useSettingsChange } from '../../../../hooks/useSettingsForm.ts'
+import { refetchQuery } from '../../../../lib/api/queryClient.ts'
 import './monitoring-settings.css'
 
 const LEVEL_OPTIONS = AUTONOMY_LEVELS.map(({ name, description }, level) => ({
@@ -21,7 +23,7 @@ const LEVEL_OPTIONS = AUTONOMY_LEVELS.map(({ name, description }, level) => ({
 const OVERRIDE_OPTIONS = [{ value: '', label: 'Same as cluster' }, ...LEVEL_OPTIONS]
 
 export function AutonomyLevels() {
-  const status = useQuery({ queryKey: ['monitorStatus', ''], queryFn: getMonitorStatus })
+  const status = useQuery(monitorStatusQuery)
   return (
     <QueryBoundary subject="the settings for automatic fixes" query={status}>
       {({ clusters }) =>
@@ -31,11 +33,15 @@ export function AutonomyLevels() {
   )
 }
 
-function ClusterAutonomy({
-  monitored: { cluster, level, mayAct, rules },
-}: {
-  readonly monitored: MonitoredCluster
-}) {
+const LABELS = {
+  rules: '',
+  level: 'Automatic fixes',
+  runbooks: 'Overrides by runbook',
+  tags: 'Overrides by guest tag',
+}
+
+function ClusterAutonomy({ monitored }: { readonly monitored: MonitoredCluster }) {
+  const { cluster, level, mayAct, rules } = monitored
   const isAdmin = useHasRole('admin')
   const client = useQueryClient()
   const clusterName = useClusterStore(({ clusters }) => clusters[cluster]?.header.name ?? cluster)
@@ -46,18 +52,24 @@ function ClusterAutonomy({
       return [...new Set([...guestTags, ...Object.keys(rules.tags)])].sort()
     }),
   )
-  const update = useMutation({
-    mutationFn: (change: AutonomyRequest) => updateAutonomy({ cluster, ...change }),
-    onSuccess: () => client.invalidateQueries({ queryKey: ['monitorStatus', ''] }),
+  const update = useSettingsChange({
+    stored: monitored,
+    save: async ({ version }, change: AutonomyRequest) => {
+      await updateAutonomy({ cluster, ...change }, version)
+    },
+    reload: async () =>
+      (await refetchQuery(monitorStatusQuery)).clusters.find((other) => other.cluster === cluster),
+    onSaved: () => client.invalidateQueries(monitorStatusQuery),
+    labels: LABELS,
   })
   return (
     <div className="stack">
-      <fieldset className="autonomy-levels" disabled={!isAdmin || update.isPending}>
+      <fieldset className="autonomy-levels" disabled={!isAdmin || update.isSaving}>
         <OptionList
           label={`Automatic fixes in ${clusterName}`}
           value={String(level)}
           options={LEVEL_OPTIONS}
-          onChange={(value) => update.mutate({ level: Number(value) })}
+          onChange={(value) => update.submit({ level: Number(value) })}
         />
       </fieldset>
       {mayAct === false && (
@@ -69,7 +81,7 @@ function ClusterAutonomy({
           title="Overrides by runbook"
           items={runbooks.map(({ name }) => [name, formatRunbookName(name)] as const)}
           levels={rules.runbooks}
-          onChange={(runbook, override) => update.mutate({ runbook, level: override })}
+          onChange={(runbook, override) => update.submit({ runbook, level: override })}
         />
       )}
       {isAdmin && tags.length > 0 && (
@@ -77,7 +89,7 @@ function ClusterAutonomy({
           title="Overrides by guest tag"
           items={tags.map((tag) => [tag, tag] as const)}
           levels={rules.tags}
-          onChange={(tag, override) => update.mutate({ tag, level: override })}
+          onChange={(tag, override) => update.submit({ tag, level: override })}
         />
       )}
     </div>

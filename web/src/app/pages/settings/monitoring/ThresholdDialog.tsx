@@ -7,41 +7,66 @@ import { ErrorMessage } from '../../../../components/status/ErrorMessage.tsx'
 import type { AlertThreshold, MeasureSettings } from '../../../../contract/rest.gen.ts'
 import { replayThreshold } from '../../../../features/problems/api.ts'
 import {
+  saveThreshold,
+  THRESHOLD_EDITING,
+  type ThresholdPage,
+} from '../../../../features/problems/thresholdEditing.ts'
+import {
   formatMeasureName,
   getClearThreshold,
   parseThreshold,
-  type ThresholdChange,
 } from '../../../../features/problems/thresholds.ts'
+import { useSettingsForm } from '../../../../hooks/useSettingsForm.ts'
 import { formatCount, formatTimestamp } from '../../../../lib/format.ts'
 import { getDefaultScope, type Scope, ScopeFields } from './ScopeFields.tsx'
 
 interface Props {
+  readonly page: ThresholdPage
   readonly measure: MeasureSettings
-  readonly busy: boolean
-  readonly error: unknown
-  readonly onSave: (change: ThresholdChange) => void
   readonly onClose: () => void
 }
 
 const MAX_LISTED_ALERTS = 5
 
-export function ThresholdDialog({ measure, busy, error, onSave, onClose }: Props) {
-  const { name, unit, now: current, hasPast: hasHistory } = measure
-  const [scope, setScope] = useState(getDefaultScope)
-  const [inputs, setInputs] = useState({
-    warning: String(current.warning ?? ''),
-    critical: String(current.critical ?? ''),
-    minutes: String(current.forMinutes ?? ''),
-  })
+const toInputs = ({ warning, critical, forMinutes }: AlertThreshold) => ({
+  warning: String(warning ?? ''),
+  critical: String(critical ?? ''),
+  forMinutes: String(forMinutes ?? ''),
+})
+
+function toThreshold(inputs: ReturnType<typeof toInputs>, current: AlertThreshold): AlertThreshold {
   const warning = parseThreshold(inputs.warning) ?? null
   const critical = parseThreshold(inputs.critical) ?? null
-  const threshold: AlertThreshold = {
+  return {
     warning,
     critical,
     warningEnds: getClearThreshold(warning, current.warning, current.warningEnds),
     criticalEnds: getClearThreshold(critical, current.critical, current.criticalEnds),
-    forMinutes: parseThreshold(inputs.minutes) ?? null,
+    forMinutes: parseThreshold(inputs.forMinutes) ?? null,
   }
+}
+
+export function ThresholdDialog({ page, measure, onClose }: Props) {
+  const { name, unit, hasPast: hasHistory } = measure
+  const [scope, setScope] = useState(getDefaultScope)
+  const getCurrent = ({ measures }: ThresholdPage) =>
+    (measures.find((other) => other.name === name) ?? measure).now
+  const form = useSettingsForm({
+    ...THRESHOLD_EDITING,
+    stored: useState(page)[0],
+    toValues: (stored) => toInputs(getCurrent(stored)),
+    save: (values, loaded) =>
+      saveThreshold(loaded, {
+        measure: name,
+        target: scope.target ? `${scope.cluster} ${scope.target}` : null,
+        threshold: toThreshold(values, getCurrent(loaded)),
+      }),
+    onSaved: onClose,
+    // An override only starts from the general thresholds, and does not follow them.
+    keep: (values) => (scope.target ? values : {}),
+  })
+  const inputs = form.values
+  const threshold = toThreshold(inputs, getCurrent(form.loaded))
   const numberField = (key: keyof typeof inputs, label: string, hint?: string) => (
     <Field
       label={label}
@@ -49,7 +74,7 @@ export function ThresholdDialog({ measure, busy, error, onSave, onClose }: Props
       value={inputs[key]}
       inputMode="decimal"
       error={parseThreshold(inputs[key]) === null ? 'Enter a number.' : null}
-      onChange={(event) => setInputs({ ...inputs, [key]: event.target.value })}
+      onChange={(event) => form.update({ [key]: event.target.value })}
     />
   )
   return (
@@ -57,23 +82,17 @@ export function ThresholdDialog({ measure, busy, error, onSave, onClose }: Props
       <Form
         submitLabel="Save"
         busyLabel="Saving…"
-        busy={busy}
+        busy={form.isSaving}
         canSubmit={Object.values(inputs).every((text) => parseThreshold(text) !== null)}
-        error={error}
-        onSubmit={() =>
-          onSave({
-            measure: name,
-            target: scope.target ? `${scope.cluster} ${scope.target}` : null,
-            threshold,
-          })
-        }
+        error={form.error}
+        onSubmit={() => form.submit()}
         onCancel={onClose}
       >
         <div className="field-row">
           {numberField('warning', `Warning (${unit})`)}
           {numberField('critical', `Critical (${unit})`)}
         </div>
-        {numberField('minutes', 'Minimum duration (minutes)', 'If empty: two consecutive checks.')}
+        {numberField('forMinutes', 'Minimum duration (minutes)', 'If empty: two consecutive checks.')}
         <ScopeFields
           scope={scope}
           emptyLabel="All targets in all clusters"

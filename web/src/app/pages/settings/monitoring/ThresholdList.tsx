@@ -1,50 +1,45 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Details } from '../../../../components/layout/Details.tsx'
 import { RowButton } from '../../../../components/RowButton.tsx'
 import { ErrorMessage } from '../../../../components/status/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../../components/status/QueryBoundary.tsx'
-import type { MeasureSettings, SettingsPage } from '../../../../contract/rest.gen.ts'
+import type { MeasureSettings } from '../../../../contract/rest.gen.ts'
 import { useHasRole } from '../../../../features/auth/store.ts'
+import { monitorSettingsQuery } from '../../../../features/problems/api.ts'
 import {
-  getMonitorSettings,
-  MONITOR_SETTINGS_KEY,
-  updateMonitorSettings,
-} from '../../../../features/problems/api.ts'
+  saveThreshold,
+  THRESHOLD_EDITING,
+  type ThresholdPage,
+} from '../../../../features/problems/thresholdEditing.ts'
 import {
-  applyThresholdChange,
   formatMeasureName,
   formatThreshold,
   getBaseMeasure,
-  type ThresholdChange,
 } from '../../../../features/problems/thresholds.ts'
+import { useSettingsChange } from '../../../../hooks/useSettingsForm.ts'
 import { ThresholdDialog } from './ThresholdDialog.tsx'
 
 /** The alert thresholds and their overrides for single targets. */
 export function ThresholdList() {
-  const settings = useQuery({ queryKey: MONITOR_SETTINGS_KEY, queryFn: getMonitorSettings })
+  const settings = useQuery(monitorSettingsQuery)
   return (
     <QueryBoundary subject="thresholds" query={settings} lines={2}>
-      {(page) => <Thresholds {...page} />}
+      {(page) => <Thresholds page={page} />}
     </QueryBoundary>
   )
 }
 
-function Thresholds({ measures, settings }: SettingsPage) {
+function Thresholds({ page }: { readonly page: ThresholdPage }) {
+  const { measures, settings } = page
   const isAdmin = useHasRole('admin')
-  const client = useQueryClient()
   const [edited, setEdited] = useState<MeasureSettings | null>(null)
-  const save = useMutation({
-    mutationFn: (change: ThresholdChange) => updateMonitorSettings(applyThresholdChange(settings, change)),
-    onSuccess: (page) => {
-      client.setQueryData(MONITOR_SETTINGS_KEY, page)
-      setEdited(null)
-    },
+  const removal = useSettingsChange({
+    ...THRESHOLD_EDITING,
+    stored: page,
+    save: saveThreshold,
+    isRemoval: true,
   })
-  const edit = (measure: MeasureSettings | null) => {
-    save.reset()
-    setEdited(measure)
-  }
   const overrides = Object.entries(settings.targets).flatMap(([target, thresholds]) =>
     Object.entries(thresholds).flatMap(([name, threshold]) => {
       const measure = measures.find((candidate) => candidate.name === getBaseMeasure(name))
@@ -74,7 +69,7 @@ function Thresholds({ measures, settings }: SettingsPage) {
                 <RowButton
                   label="Edit"
                   subject={formatMeasureName(measure.name)}
-                  onClick={() => edit(measure)}
+                  onClick={() => setEdited(measure)}
                 />
               )}
             </li>
@@ -97,8 +92,8 @@ function Thresholds({ measures, settings }: SettingsPage) {
                   <RowButton
                     label="Remove override"
                     subject={`of ${formatMeasureName(measure.name)} for ${target}`}
-                    disabled={save.isPending}
-                    onClick={() => save.mutate({ measure: measure.name, target, threshold: null })}
+                    disabled={removal.isSaving}
+                    onClick={() => removal.submit({ measure: measure.name, target, threshold: null })}
                   />
                 )}
               </li>
@@ -106,17 +101,8 @@ function Thresholds({ measures, settings }: SettingsPage) {
           </ul>
         </>
       )}
-      {edited ? (
-        <ThresholdDialog
-          measure={edited}
-          busy={save.isPending}
-          error={save.error}
-          onSave={save.mutate}
-          onClose={() => edit(null)}
-        />
-      ) : (
-        <ErrorMessage error={save.error} />
-      )}
+      <ErrorMessage error={removal.error} />
+      {edited && <ThresholdDialog page={page} measure={edited} onClose={() => setEdited(null)} />}
     </>
   )
 }

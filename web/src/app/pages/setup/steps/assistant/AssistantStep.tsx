@@ -4,15 +4,16 @@ import { Field } from '../../../../../components/forms/Field.tsx'
 import { QueryBoundary } from '../../../../../components/status/QueryBoundary.tsx'
 import type { ModelsView } from '../../../../../contract/rest.gen.ts'
 import { useDraft } from '../../../../../features/auth/useDraft.ts'
-import { getModels, updateSpendingCaps } from '../../../../../features/models/api.ts'
+import { modelsQuery, updateSpendingCaps } from '../../../../../features/models/api.ts'
 import { ModelForm } from '../../../../../features/models/ModelForm.tsx'
+import { setQueryData } from '../../../../../lib/api/queryClient.ts'
 import { OptionButton } from '../../OptionButton.tsx'
 import { StepButtons } from '../../StepButtons.tsx'
 import type { StepProps } from '../../step.ts'
 
 /** Optionally adds a language model. */
 export default function AssistantStep({ onDone, onBack }: StepProps) {
-  const query = useQuery({ queryKey: ['models'], queryFn: getModels })
+  const query = useQuery(modelsQuery)
   const [isAdding, setIsAdding] = useDraft('setup assistant', false)
   const onAdded = () => {
     setIsAdding(false)
@@ -67,10 +68,11 @@ interface AddModelFormProps {
 
 function AddModelForm({ view, onDone, onBack }: AddModelFormProps) {
   const { caps } = view
-  const [dailyCap, setDailyCap] = useState(String(caps.dailyUsd))
+  const [enteredCap, setEnteredCap] = useState<string | null>(null)
+  const dailyCap = enteredCap ?? String(caps.dailyUsd)
   const saveDailyCap = async () => {
     if (!caps.dailyFixed && Number(dailyCap) !== caps.dailyUsd) {
-      await updateSpendingCaps({ dailyUsd: Number(dailyCap) })
+      setQueryData(modelsQuery, await updateSpendingCaps({ dailyUsd: Number(dailyCap) }, caps.version))
     }
   }
   return (
@@ -82,7 +84,7 @@ function AddModelForm({ view, onDone, onBack }: AddModelFormProps) {
         max={10_000}
         step="any"
         value={dailyCap}
-        onChange={(event) => setDailyCap(event.target.value)}
+        onChange={(event) => setEnteredCap(event.target.value)}
         disabled={caps.dailyFixed}
         hint={
           caps.dailyFixed

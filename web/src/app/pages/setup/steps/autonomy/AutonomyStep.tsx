@@ -1,25 +1,30 @@
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { ErrorMessage } from '../../../../../components/status/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../../../components/status/QueryBoundary.tsx'
-import { getMonitorStatus, updateAutonomy } from '../../../../../features/problems/api.ts'
+import { monitorStatusQuery, updateAutonomy } from '../../../../../features/problems/api.ts'
 import { AUTONOMY_LEVELS } from '../../../../../features/problems/autonomyLevels.ts'
+import { useSettingsChange } from '../../../../../hooks/useSettingsForm.ts'
+import { refetchQuery } from '../../../../../lib/api/queryClient.ts'
 import { OptionButton } from '../../OptionButton.tsx'
 import { StepButtons } from '../../StepButtons.tsx'
 import type { StepProps } from '../../step.ts'
 
 /** Sets the autonomy level of every cluster except the demo. */
 export default function AutonomyStep({ onDone, onBack }: StepProps) {
-  const query = useQuery({ queryKey: ['monitorStatus', ''], queryFn: () => getMonitorStatus() })
+  const query = useQuery(monitorStatusQuery)
   const realClusters = query.data?.clusters.filter(({ demo }) => !demo) ?? []
   const hasRealClusters = realClusters.length > 0
   const currentLevels = new Set(realClusters.map(({ level }) => AUTONOMY_LEVELS[level]?.name))
-  const save = useMutation({
-    mutationFn: async (level: number) => {
-      for (const { cluster } of realClusters) {
-        await updateAutonomy({ level, cluster })
+  const save = useSettingsChange({
+    stored: realClusters,
+    save: async (clusters, level: number) => {
+      for (const { cluster, version } of clusters) {
+        await updateAutonomy({ level, cluster }, version)
       }
     },
-    onSuccess: () => {
+    reload: async () => (await refetchQuery(monitorStatusQuery)).clusters.filter(({ demo }) => !demo),
+    labels: { 'rules.level': 'Automatic fixes' },
+    onSaved: () => {
       void query.refetch()
       onDone()
     },
@@ -42,8 +47,8 @@ export default function AutonomyStep({ onDone, onBack }: StepProps) {
                 key={name}
                 title={name}
                 description={description}
-                disabled={save.isPending}
-                onClick={() => save.mutate(level)}
+                disabled={save.isSaving}
+                onClick={() => save.submit(level)}
               />
             ))}
           {hasRealClusters && <p className="dim">Current setting: {[...currentLevels].join(', ')}</p>}

@@ -3,7 +3,7 @@ import { ErrorMessage } from '../../../../../components/status/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../../../components/status/QueryBoundary.tsx'
 import type { ChannelView } from '../../../../../contract/rest.gen.ts'
 import { useDraft } from '../../../../../features/auth/useDraft.ts'
-import { getNotifications, testChannel } from '../../../../../features/notifications/api.ts'
+import { notificationsQuery, testChannel } from '../../../../../features/notifications/api.ts'
 import { ChannelForm } from '../../../../../features/notifications/ChannelForm.tsx'
 import { OptionButton } from '../../OptionButton.tsx'
 import { StepButtons } from '../../StepButtons.tsx'
@@ -11,7 +11,7 @@ import type { StepProps } from '../../step.ts'
 
 /** Optionally adds and tests notification channels. */
 export default function NotificationsStep({ onDone, onBack }: StepProps) {
-  const query = useQuery({ queryKey: ['notifications'], queryFn: () => getNotifications() })
+  const query = useQuery(notificationsQuery)
   const [adding, setAdding] = useDraft('setup notifications', false)
   const hasChannels = (query.data?.channels.length ?? 0) > 0
   if (adding && query.data) {
