@@ -5,7 +5,9 @@ using Jarvis.Bench.Scenarios;
 using Jarvis.Bench.Scenarios.Reads;
 using Jarvis.Bench.Scoring;
 using Jarvis.Bench.Voice;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
+using var unscoped = AmbientScope.Enter(null);
 if (await CrashTests.RunAsync(args, CancellationToken.None) is { } exitCode)
 {
     return exitCode;

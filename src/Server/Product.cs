@@ -33,6 +33,7 @@ using Jarvis.Server.Setup;
 using Jarvis.Server.Showcase;
 using Jarvis.Server.StartPages;
 using Jarvis.Server.Voice;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server;
 
@@ -85,6 +86,7 @@ internal static class Product
         builder.AddFeatures();
         configure?.Invoke(builder);
 
+        using var unscoped = AmbientScope.Enter(null);
         var app = builder.Build();
         // Before any service can write a secret, so that the pre-upgrade backup holds only the previous release's files.
         await app.Services.GetRequiredService<SecretMigration>().RunAsync(CancellationToken.None);

@@ -75,6 +75,7 @@ internal sealed class Host : IAsyncDisposable
             folder,
             TimeProvider.System
         );
+        using var noScope = AmbientScope.Leave();
         using var output = new StringWriter();
         var app = await Product.BuildAsync(
             HostingSetup.CreateBuilder([

@@ -110,8 +110,12 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
     }
 
     /// <summary>A grant does not apply while its VMID may have passed to another guest.</summary>
-    private bool IsChangingHands(Target target) =>
-        target.Kind is Kind.Guest
-        && int.TryParse(target.Id, CultureInfo.InvariantCulture, out var vmid)
-        && clusters.Find(target.Cluster)?.Ledger.IsChangingHands(vmid) is true;
+    private bool IsChangingHands(Target target)
+    {
+        // This runs during authentication, before the caller has a scope.
+        using var unscoped = AmbientScope.Enter(null);
+        return target.Kind is Kind.Guest
+            && int.TryParse(target.Id, CultureInfo.InvariantCulture, out var vmid)
+            && clusters.Find(target.Cluster)?.Ledger.IsChangingHands(vmid) is true;
+    }
 }

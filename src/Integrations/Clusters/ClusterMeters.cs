@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Jarvis.Proxmox;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Integrations.Clusters;
 
@@ -16,19 +17,22 @@ internal sealed class ClusterMeters
         _calls = meter.CreateCounter<long>("jarvis.proxmox.calls", "{call}", "Calls to Proxmox.");
         _bytes = meter.CreateCounter<long>("jarvis.proxmox.received", "By", "Bytes received from Proxmox.");
         _responseTimes = meter.CreateHistogram<double>("jarvis.proxmox.answer_time", "s", "Response time of Proxmox.");
-        meter.CreateObservableGauge(
+        AddGauge(
+            meter,
             "jarvis.cluster.nodes",
             () => CountByStatus(clusters, NodeStatus.Unknown, v => v.Nodes.Select(n => n.Status)),
             "{node}",
             "Nodes by status."
         );
-        meter.CreateObservableGauge(
+        AddGauge(
+            meter,
             "jarvis.cluster.guests",
             () => CountByStatus(clusters, GuestStatus.Unknown, v => v.Guests.Select(g => g.Status)),
             "{guest}",
             "Guests by status."
         );
-        meter.CreateObservableGauge(
+        AddGauge(
+            meter,
             "jarvis.cluster.unreachable",
             () =>
                 clusters
@@ -37,7 +41,8 @@ internal sealed class ClusterMeters
             null,
             "1 while the cluster is unreachable."
         );
-        meter.CreateObservableGauge(
+        AddGauge(
+            meter,
             "jarvis.cluster.quorate",
             () =>
                 clusters
@@ -57,6 +62,25 @@ internal sealed class ClusterMeters
         _bytes.Add(call.Bytes, key);
         _responseTimes.Record(call.Duration.TotalSeconds, key);
     }
+
+    /// <summary>An exporter can observe the gauge on a thread of its own, which has no scope.</summary>
+    private static void AddGauge(
+        Meter meter,
+        string name,
+        Func<IEnumerable<Measurement<int>>> observe,
+        string? unit,
+        string description
+    ) =>
+        meter.CreateObservableGauge<int>(
+            name,
+            () =>
+            {
+                using var unscoped = AmbientScope.Enter(null);
+                return observe().ToList();
+            },
+            unit,
+            description
+        );
 
     private static Measurement<int> Measure(LiveCluster cluster, int value) =>
         new(value, new KeyValuePair<string, object?>("cluster", cluster.Key));

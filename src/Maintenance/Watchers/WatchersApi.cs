@@ -102,6 +102,8 @@ internal static class WatchersApi
                 .ToProblem();
         }
 
+        // The code stands for the administrator who created it.
+        using var unscoped = AmbientScope.Enter(null);
         await recommendations.TryResolveAsync(MissingWatcherScan.Kind);
         return TypedResults.Ok(response);
     }

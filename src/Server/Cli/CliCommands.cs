@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Jarvis.Platform.Core;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Cli;
 
@@ -246,6 +247,8 @@ internal static class CliCommands
         CancellationToken cancellationToken
     )
     {
+        // A command has no account: its user can read the whole data folder.
+        using var unscoped = AmbientScope.Enter(null);
         try
         {
             return await RunInterruptiblyAsync(command, parsed, cancellationToken);

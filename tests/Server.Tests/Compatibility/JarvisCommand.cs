@@ -1,4 +1,5 @@
 using Jarvis.Server.Cli;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Tests.Compatibility;
 
@@ -18,6 +19,7 @@ internal static class JarvisCommand
     public static async Task<CommandResult> RunWithTokenAsync(string[] args, CancellationToken cancellationToken)
     {
         using var output = new StringWriter();
+        using var noScope = AmbientScope.Leave();
         var exitCode = await CliCommands.RunAsync(args, new(() => TextReader.Null, output, output), cancellationToken);
         return new(exitCode, output.ToString());
     }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Jarvis.Safety;
 using Jarvis.Simulator.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Connections;
@@ -37,7 +38,8 @@ internal sealed class HostObserver : IObserver<DiagnosticListener>, IObserver<Ke
 
     private static void Connect(IServiceCollection services, TestWork work)
     {
-        services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(new RequestAdopter(work)));
+        var isProduct = services.Any(service => service.ServiceType == typeof(SafetyKernel));
+        services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(new RequestAdopter(work, isProduct)));
         var transport = services.LastOrDefault(service => service.ServiceType == typeof(IConnectionListenerFactory));
         if (transport?.ImplementationInstance is NodeListenerFactory nodes)
         {
@@ -53,7 +55,7 @@ internal sealed class HostObserver : IObserver<DiagnosticListener>, IObserver<Ke
         }
     }
 
-    private sealed class RequestAdopter(TestWork work) : IStartupFilter
+    private sealed class RequestAdopter(TestWork work, bool isProduct) : IStartupFilter
     {
         public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
             app =>
@@ -62,6 +64,8 @@ internal sealed class HostObserver : IObserver<DiagnosticListener>, IObserver<Ke
                     (context, following) =>
                     {
                         work.Adopt();
+                        // A mock service runs the test's code. The product must enter its own scopes.
+                        using var unscoped = isProduct ? null : AmbientScope.Enter(null);
                         return following(context);
                     }
                 );

@@ -8,8 +8,14 @@ public static class AmbientScope
 {
     private static readonly AsyncLocal<Entry?> Value = new();
 
-    /// <summary>Null for an unrestricted caller, for Jarvis itself, and unless <see cref="IsEntered"/>.</summary>
-    public static AccessScope? Current => Value.Value?.Scope;
+    /// <summary>Null for an unrestricted caller and for Jarvis itself.</summary>
+    /// <exception cref="InvalidOperationException">No entry point has entered a scope.</exception>
+    public static AccessScope? Current =>
+        Value.Value is { } entry
+            ? entry.Scope
+            : throw new InvalidOperationException(
+                "The caller's scope is unknown. Call AmbientScope.Enter where this work starts."
+            );
 
     /// <summary>Whether an entry point has stated for whom the current code runs.</summary>
     public static bool IsEntered => Value.Value is not null;

@@ -13,21 +13,7 @@ internal sealed class CallerScope
 
     /// <summary>The user or API key of the current request or tool call, or <see cref="Jarvis"/> in a worker.</summary>
     /// <exception cref="InvalidOperationException">No entry point has entered a scope.</exception>
-    public static CallerScope Current
-    {
-        get
-        {
-            if (!AmbientScope.IsEntered)
-            {
-                throw new InvalidOperationException(
-                    "Cannot read from Proxmox: the caller's scope is unknown. "
-                        + "Call AmbientScope.Enter where this work starts."
-                );
-            }
-
-            return AmbientScope.Current is { } access ? RestrictedTo(access) : Jarvis;
-        }
-    }
+    public static CallerScope Current => AmbientScope.Current is { } access ? RestrictedTo(access) : Jarvis;
 
     /// <summary>Null if there is no restriction.</summary>
     public AccessScope? Access { get; }

@@ -27,6 +27,7 @@ internal static class StandbySetup
         builder.Configuration.AddInMemoryCollection(settings);
         builder.Logging.AddConfiguration(builder.Configuration.GetSection("Logging"));
         builder.Logging.AddSimpleConsole(console => console.SingleLine = true);
+        UnrestrictedHost.AddTo(builder.Services);
         builder.Services.AddSingleton<IHostLifetime, PassiveLifetime>();
         builder.Services.AddSingleton(OutboundTransport.Default);
 

@@ -135,6 +135,7 @@ public static class HostingSetup
     public static WebApplicationBuilder AddHosting(this WebApplicationBuilder builder)
     {
         var services = builder.Services;
+        UnrestrictedHost.AddTo(services);
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton(OutboundTransport.Default);
         services.AddOptions<ServerOptions>().BindConfiguration("Server");

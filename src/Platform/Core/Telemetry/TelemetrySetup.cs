@@ -7,6 +7,7 @@ using OpenTelemetry.Logs;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Platform.Core;
 
@@ -143,12 +144,16 @@ internal static class TelemetrySetup
                 return (provider, page.Build());
             });
 
-        public Task WriteAsync(HttpContext context) =>
-            ScrapeResponse.WriteAsync(
+        public async Task WriteAsync(HttpContext context)
+        {
+            // A local scraper has no account, and the route refuses callers with a limited scope.
+            using var unscoped = AmbientScope.Enter(null);
+            await ScrapeResponse.WriteAsync(
                 context,
                 _exporter.Value.Page,
                 context.RequestServices.GetServices<IGaugeSource>()
             );
+        }
 
         public void Dispose()
         {

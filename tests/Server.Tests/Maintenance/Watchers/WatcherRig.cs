@@ -15,6 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Tests.Maintenance.Watchers;
 
@@ -143,6 +144,7 @@ internal sealed class WatcherRig : IAsyncDisposable
     public async Task StartWatcherAsync()
     {
         var pairing = new WatcherFiles(new SecretProtector(WatcherFolder)).ReadPairing()!;
+        using var noScope = AmbientScope.Leave();
         var builder = StandbySetup.CreateBuilder([new("Data:Folder", WatcherFolder)], pairing);
         builder.Logging.ClearProviders().AddProvider(WatcherLog);
         builder.Services.Replace(ServiceDescriptor.Singleton<TimeProvider>(Main.Server.Time));

@@ -1,6 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Server.Cli;
 using Microsoft.Extensions.Time.Testing;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Tests.Server.Cli;
 
@@ -21,6 +22,7 @@ internal sealed record CliRun(int Code, string Output, string Error)
         using var output = new StringWriter();
         using var error = new StringWriter();
         using var reader = new StringReader(input ?? "");
+        using var noScope = AmbientScope.Leave();
         var code = await CliCommands.RunAsync(
             args,
             new(() => reader, output, error) { ClusterReader = new(WithoutTimeouts) },
