@@ -44,7 +44,7 @@ internal sealed class GuestPurposeTools(
     [Traits(ToolTraits.PublicPlan | ToolTraits.NotSchedulable | ToolTraits.NotInRunbooks)]
     [ReportsTargets]
     public async Task<Planned> SetGuestPurposesAsync(
-        [Length(1, BulkChangeRules.MaxGuests)] IReadOnlyList<PurposeEntry> purposes,
+        [Length(1, BulkChangeRules.MaxGuests)] PurposeEntry[] purposes,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )

@@ -376,7 +376,7 @@ internal sealed class HomeTools(
     public Planned<HomeEntityView> CallHomeService(
         [Target(Kind.Entity, Effect = Effect.Changes), Description("entity ID or name"), MaxLength(255)] string entity,
         [Description("without the domain, e.g. turn_on"), ExampleValues("turn_on"), Length(1, 64)] string service,
-        [MaxLength(16)] IReadOnlyList<ServiceField>? fields = null
+        [MaxLength(16)] ServiceField[]? fields = null
     )
     {
         fields ??= [];

@@ -11,7 +11,7 @@ namespace Jarvis.Maintenance.GuestChanges;
 public sealed record FileChange(
     [Length(2, 400)] string Path,
     [Description("the whole text of a new or replaced file"), MaxLength(EditableText.MaxBytes)] string? Content = null,
-    [Description("instead of content, for an existing file"), Length(1, 50)] IReadOnlyList<TextEdit>? Edits = null,
+    [Description("instead of content, for an existing file"), Length(1, 50)] TextEdit[]? Edits = null,
     [Description("default: unchanged; for a new file 644, or 600 if it holds secrets"), Length(3, 4)]
         string? Mode = null,
     [Description("as user:group; must exist before the script"), Length(1, 65)] string? Owner = null,
@@ -120,7 +120,7 @@ internal sealed partial record GuestChangeRequest
         {
             Path = PathPolicy.Usual.ToWriteInGuest(file.Path),
             Content = file.Content is null ? null : NormalizeText(file.Content, "files"),
-            Edits = file.Edits?.Select(Normalize).ToList(),
+            Edits = file.Edits?.Select(Normalize).ToArray(),
         };
     }
 

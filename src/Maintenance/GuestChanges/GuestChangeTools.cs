@@ -81,7 +81,7 @@ internal sealed class GuestChangeTools(
     public async Task<Planned<GuestChangeResult>> ChangeGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("for the guest's history"), Length(1, 80)] string title,
-        [MaxLength(GuestChangeRequest.MaxFiles)] IReadOnlyList<FileChange>? files = null,
+        [MaxLength(GuestChangeRequest.MaxFiles)] FileChange[]? files = null,
         [Description("runs once with sh -e, or bash -e after #!/bin/bash; no input"), MaxLength(PlanBlock.MaxLength)]
             string? script = null,
         [
@@ -91,7 +91,7 @@ internal sealed class GuestChangeTools(
             MaxLength(2000)
         ]
             string? reload = null,
-        [Description("run inside the guest"), MaxLength(10)] IReadOnlyList<GuestCheck>? checks = null,
+        [Description("run inside the guest"), MaxLength(10)] GuestCheck[]? checks = null,
         [Description("fail if a service, container or port stops working; false if that is intended")]
             bool compare = true,
         bool restoreOnFailure = true,
@@ -178,10 +178,10 @@ internal sealed class GuestChangeTools(
     }
 
     private static GuestChangeRequest CreateRequest(
-        IReadOnlyList<FileChange>? files,
+        FileChange[]? files,
         string? script,
         string? reload,
-        IReadOnlyList<GuestCheck>? checks,
+        GuestCheck[]? checks,
         bool compare,
         bool restoreOnFailure,
         int timeoutS
@@ -193,17 +193,17 @@ internal sealed class GuestChangeTools(
             Timeout = TimeSpan.FromSeconds(timeoutS),
         };
 
-    private static Raised? RaiseChange(string? script, string? reload, IReadOnlyList<GuestCheck>? checks) =>
+    private static Raised? RaiseChange(string? script, string? reload, GuestCheck[]? checks) =>
         GuestChangeRequest
             .ListCommands(script, reload, checks)
             .Select(ShellTools.RaiseExecuteCommand)
             .FirstOrDefault(raised => raised is not null);
 
     private static StepOutline OutlineChange(
-        IReadOnlyList<FileChange>? files,
+        FileChange[]? files,
         string? script,
         string? reload,
-        IReadOnlyList<GuestCheck>? checks,
+        GuestCheck[]? checks,
         bool compare,
         bool restoreOnFailure,
         bool snapshot,

@@ -64,7 +64,7 @@ internal sealed class NodeNetworkTools(
     [NeedsPrivileges("/vms", "VM.Audit")]
     public async Task<Planned<NodeNetworkReport>> ChangeNodeNetworkAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
-        [Description("One entry per interface"), Length(1, MaxChanges)] IReadOnlyList<InterfaceChange> changes,
+        [Description("One entry per interface"), Length(1, MaxChanges)] InterfaceChange[] changes,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )

@@ -134,6 +134,12 @@ public sealed class DeclarationTests
         public string Act(Pair pair) => Run(pair);
     }
 
+    private sealed class ListOfPackages : ToolsetBase
+    {
+        [Tool(Tier.Green, Outside = false), Description("x")]
+        public string Act(IReadOnlyList<PackageName> packages) => Run(packages);
+    }
+
     private sealed class Closed : ToolsetBase
     {
         [Tool(Tier.Green, Outside = false), Description("x")]
@@ -165,6 +171,7 @@ public sealed class DeclarationTests
         {
             { new NoDefault(), "NoDefault.Act: the default value of node cannot be determined; make it nullable" },
             { new Struct(), "Struct.Act: pair has the unsupported type Pair" },
+            { new ListOfPackages(), "ListOfPackages.Act: packages must be declared as PackageName[]" },
             { new Closed(), "Closed.Act: odd has the unsupported type Odd" },
             { new NoGuest(), "NoGuest.Act: SnapshotFirst requires a guest target" },
             { new LaterRaise(), "LaterRaise.Act: HigherAsync must return a Raised" },

@@ -79,7 +79,14 @@ internal sealed class SignatureReader(
         if (GetElementType(type) is { } element)
         {
             var (min, max) = GetLengthLimits(parameter, DefaultMaxItems);
-            return new ArrayType(element, GetScalarType(element, null) ?? GetRecordType(element, parameter), min, max);
+            var elementType = GetScalarType(element, null) ?? GetRecordType(element, parameter);
+            if (FindArrayType(type) is { } arrayType)
+            {
+                return new ArrayType(arrayType, elementType, min, max);
+            }
+
+            problems.Add($"{location}: {parameter.Name} must be declared as {element.Name}[]");
+            return elementType;
         }
 
         return GetScalarType(type, parameter) ?? GetRecordType(type, parameter);
@@ -170,6 +177,20 @@ internal sealed class SignatureReader(
             parameter?.GetCustomAttribute<MaxLengthAttribute>()?.Length ?? defaultMax
         );
     }
+
+    /// <summary>Native AOT cannot create an array type at run time, so other lists must be declared as arrays.</summary>
+    private static Type? FindArrayType(Type list) =>
+        list switch
+        {
+            { IsArray: true } => list,
+            _ when list == typeof(IReadOnlyList<string>) => typeof(string[]),
+            _ when list == typeof(IReadOnlyList<int>) => typeof(int[]),
+            _ when list == typeof(IReadOnlyList<VmId>) => typeof(VmId[]),
+            _ when list == typeof(IReadOnlyList<GuestRef>) => typeof(GuestRef[]),
+            _ when list == typeof(IReadOnlyList<NodeName>) => typeof(NodeName[]),
+            _ when list == typeof(IReadOnlyList<JobStepCall>) => typeof(JobStepCall[]),
+            _ => null,
+        };
 
     private static Type? GetElementType(Type type)
     {

@@ -89,8 +89,8 @@ internal static partial class InvalidValues
     }
 
     private static IEnumerable<string> ListValues(Type type, JsonSerializerOptions options) =>
-        Enum.GetValues(type)
-            .Cast<object>()
+        Enum.GetNames(type)
+            .Select(name => Enum.Parse(type, name))
             .Select(value => JsonSerializer.SerializeToElement(value, options.GetTypeInfo(type)).ToString())
             .Distinct();
 

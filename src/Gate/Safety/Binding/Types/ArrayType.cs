@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace Jarvis.Safety;
 
 /// <summary>A list with a maximum length. Its value is an array of the element type.</summary>
-internal sealed class ArrayType(Type elementClrType, ParameterType elementType, int minItems, int maxItems)
+internal sealed class ArrayType(Type arrayClrType, ParameterType elementType, int minItems, int maxItems)
     : ParameterType
 {
     public ParameterType Element => elementType;
@@ -64,7 +64,7 @@ internal sealed class ArrayType(Type elementClrType, ParameterType elementType, 
 
     public Array ToArray(List<object> items)
     {
-        var array = System.Array.CreateInstance(elementClrType, items.Count);
+        var array = Array.CreateInstanceFromArrayType(arrayClrType, items.Count);
         for (var i = 0; i < items.Count; i++)
         {
             array.SetValue(items[i], i);
