@@ -66,6 +66,29 @@ public sealed class ViewTests
         Assert.Equal([1, 1, 2], requests);
     }
 
+    [Theory]
+    [InlineData(500, 500)]
+    [InlineData(5000, 392)]
+    public async Task A_read_of_every_guest_does_not_evict_a_response_that_is_kept_longer(int guests, int cached)
+    {
+        var cache = new ResponseCache(clock);
+        await ReadAsync("backups", TimeSpan.FromMinutes(1));
+        var keys = Enumerable.Range(100, guests).Select(vmid => $"config of {vmid}").ToList();
+
+        foreach (var key in keys)
+        {
+            await ReadAsync(key, TimeSpan.FromSeconds(10));
+        }
+
+        Assert.True(IsKept("backups"));
+        Assert.Equal(cached, keys.Count(IsKept));
+
+        Task<string> ReadAsync(string key, TimeSpan maxAge) =>
+            cache.GetAsync(key, maxAge, TimeSpan.Zero, () => Task.FromResult(key));
+
+        bool IsKept(string key) => cache.Find<string>(key, TimeSpan.FromHours(1)) is not null;
+    }
+
     [Fact]
     public void An_expired_response_is_dropped_before_the_cache_is_full()
     {
