@@ -25,10 +25,12 @@ internal static class DiagnosisCombiner
         var isAboutPast =
             request.At is not null || request.Symptom is Symptom.Rebooted || (isRecent && (isOutage || isGuest));
         var mayExplainPresent = past.Cause is not Causes.RequestedReboot && (isRecent || isOutage);
+        var hasSameCause = present.Cause == past.Cause;
+        var includesPast = past.Evidence.Count == 0 ? hasSameCause : !past.Evidence.Except(present.Evidence).Any();
         var leadsWithPast = (past.Cause, present.Cause) switch
         {
             // The present diagnosis has the same cause, and may have more.
-            (not null, not null) when present.Summary.StartsWith(past.Summary, StringComparison.Ordinal) => false,
+            (not null, not null) when hasSameCause && includesPast => false,
             (Causes.RequestedReboot, not null) => request.Symptom is Symptom.Rebooted,
             (not null, not null) or (null, null) => isAboutPast,
             (not null, null) => isAboutPast || mayExplainPresent,
@@ -40,15 +42,13 @@ internal static class DiagnosisCombiner
             {
                 { Cause: null } when request.At is not null =>
                     " This is the present state. Nothing was found for the earlier time.",
-                { Cause: not null }
-                    when isAboutPast && !present.Summary.Contains(past.Summary, StringComparison.Ordinal) =>
-                    $" Earlier: {past.Summary}",
+                { Cause: not null } when isAboutPast && !includesPast => $" Earlier: {past.Summary}",
                 _ => "",
             };
             return present with { Summary = present.Summary + note };
         }
 
-        var hasOtherCause = present.Cause is not null && present.Cause != past.Cause;
+        var hasOtherCause = present.Cause is not null && !hasSameCause;
         var lines = present.Cause is null ? present.Evidence.Except(past.Evidence).Select(UnusualLines.Describe) : [];
         return past with
         {

@@ -30,15 +30,14 @@ internal static class DiagnosisEngine
     )
     {
         var asked = Explain(fault, changes);
-        var findings = FaultLocator
+        var ranked = FaultLocator
             .FindOthers(fault, target)
             .Select(other => Explain(other, changes))
             .Prepend(asked)
             .Where(finding => finding.Match is not null)
             .OrderByDescending(finding => finding.Match!.IsUncertain is false)
-            .ThenByDescending(finding => GetRecency(finding, finding == asked))
-            .DistinctBy(finding => finding.Match!.Summary)
-            .ToList();
+            .ThenByDescending(finding => GetRecency(finding, finding == asked));
+        var findings = RemoveRepeatedCauses(ranked);
         var first = findings.Find(finding => !IsUnrelated(finding.Fault, fault)) ?? asked;
         string? missingTask = null;
         var broad = FaultLocator.Broaden(fault, target) is { } broadened ? Explain(broadened, changes) : null;
@@ -51,7 +50,7 @@ internal static class DiagnosisEngine
             if (Outweighs(found, first))
             {
                 missingTask = asked.Match is null ? FaultText.DescribeMissingTask(fault) : null;
-                findings.RemoveAll(other => other.Match!.Summary == found.Summary);
+                findings.RemoveAll(other => other.Match!.HasSameCause(found));
                 first = broad with { Match = found with { IsUncertain = open.Guest?.Status is null or "running" } };
             }
             else if (!found.IsUncertain && !findings.Exists(other => IsSameFinding(other.Match!, found)))
@@ -107,6 +106,20 @@ internal static class DiagnosisEngine
         );
     }
 
+    private static List<Finding> RemoveRepeatedCauses(IEnumerable<Finding> findings)
+    {
+        List<Finding> distinct = [];
+        foreach (var finding in findings)
+        {
+            if (!distinct.Exists(earlier => earlier.Match!.HasSameCause(finding.Match!)))
+            {
+                distinct.Add(finding);
+            }
+        }
+
+        return distinct;
+    }
+
     /// <summary>Whether what the open question has found is a better answer than that for the given symptom.</summary>
     private static bool Outweighs(RuleMatch found, Finding first)
     {
@@ -125,8 +138,8 @@ internal static class DiagnosisEngine
         first is { Match: null or { IsUncertain: true }, Explanation: null } && !first.Fault.Symptom.IsTaskFailure();
 
     private static bool IsSameFinding(RuleMatch match, RuleMatch other) =>
-        match.Summary.Contains(other.Summary, StringComparison.Ordinal)
-        || match.Evidence.Intersect(other.Evidence).Any()
+        match.HasSameCause(other)
+        || match.SharesEvidence(other)
         || (match.Cause == other.Cause && match.Cause is not Causes.KnownError);
 
     private static string Describe(Measurement measurement) =>

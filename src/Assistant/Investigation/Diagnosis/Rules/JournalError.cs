@@ -50,7 +50,11 @@ internal sealed record JournalError(ErrorExplanation Explanation, JournalEntry E
         && entry.At <= task.EndedAt + FaultLocator.ClockTolerance;
 
     public RuleMatch ToMatch(string cause) =>
-        new(cause, Explanation.Cause!, Explanation.NextStep ?? "", [RuleMatch.Quote(Entry)]) { At = Entry.At };
+        new(cause, Explanation.Cause!, Explanation.NextStep ?? "", [RuleMatch.Quote(Entry)])
+        {
+            Error = Explanation.Id,
+            At = Entry.At,
+        };
 }
 
 internal static class ErrorExplanations

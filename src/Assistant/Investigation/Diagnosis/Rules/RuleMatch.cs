@@ -17,6 +17,9 @@ internal sealed record RuleMatch(
     /// <summary>The name of the node that is at fault.</summary>
     public string? Node { get; init; }
 
+    /// <summary>The ID of the catalog's entry that explains the fault, or the quoted error if no entry does.</summary>
+    public string? Error { get; init; }
+
     /// <summary>When the cause occurred. Null if it still lasts, or if it is the time of the fault.</summary>
     public DateTimeOffset? At { get; init; }
 
@@ -31,6 +34,21 @@ internal sealed record RuleMatch(
 
     /// <summary>An out-of-memory kill was due to the limit of a container or service, not to the node's memory.</summary>
     public bool IsMemoryLimit { get; init; }
+
+    /// <summary>Whether both report one fault, although they may have been found for different tasks or symptoms.</summary>
+    public bool HasSameCause(RuleMatch other)
+    {
+        if (Error is not null || other.Error is not null)
+        {
+            return Error == other.Error;
+        }
+
+        var isSameStorage = Storage is not null && Storage == other.Storage;
+        var hasNoEvidence = Evidence.Count == 0 && other.Evidence.Count == 0;
+        return Cause == other.Cause && (isSameStorage || hasNoEvidence || SharesEvidence(other));
+    }
+
+    public bool SharesEvidence(RuleMatch other) => Evidence.Intersect(other.Evidence).Any();
 
     public static DiagnosisEvidence Quote(JournalEntry entry) => new($"journal of {entry.Node}", entry.Text, entry.At);
 

@@ -31,7 +31,10 @@ internal static partial class TaskErrorRule
             explanation.Cause ?? $"The error was: {error}.",
             explanation.NextStep ?? "",
             [.. otherLines.Prepend(explanation.Line).Distinct().Select(failure.Quote).Concat(facts)]
-        );
+        )
+        {
+            Error = explanation.Cause is null ? error : explanation.Id,
+        };
     }
 
     public static string GetCause(FaultCase fault) =>

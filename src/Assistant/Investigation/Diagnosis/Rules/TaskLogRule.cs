@@ -19,6 +19,7 @@ internal static class TaskLogRule
                 [Quote(log.Task, error.Line)]
             )
             {
+                Error = error.Id,
                 // What a start has warned of lasts as long as the guest runs.
                 At = log.Task.IsStart ? null : log.Task.EndedAt,
                 Strength = error.IsRootCause() ? 0 : -5,

@@ -87,6 +87,17 @@ public sealed class TaskDiagnosisTests
         );
     }
 
+    [Fact]
+    public void Two_tasks_with_one_error_are_one_finding()
+    {
+        var tasks = new[] { Failed("replication", 90, "clock failed"), Failed("qmsnapshot", 5, "clock failed") };
+
+        Assert.Equal(
+            "Snapshot of wiki (200) failed. The error was: clock failed.",
+            Diagnose(Symptom.Unspecified, Healthy with { Tasks = tasks }).Summary
+        );
+    }
+
     [Theory]
     [InlineData("safe_update_guest", 12, Causes.RecentChange)]
     [InlineData("safe_update_guest", 300, null)]
