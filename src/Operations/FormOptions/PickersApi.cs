@@ -61,16 +61,15 @@ internal static class PickersApi
         }
 
         var (cluster, guest) = found.Value;
-        return ToHttpResult(
-            await readers
-                .For(cluster, CallerScope.Current)
-                .ReadAsync(
-                    CacheDuration,
-                    client =>
-                        MigrationTargetReader.ReadAsync(new(cluster, guest, client), snapshots, cancellationToken),
-                    cancellationToken
-                )
-        );
+        var result = await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(
+                CacheDuration,
+                client =>
+                    MigrationTargetReader.ReadAsync(new(cluster, guest, client), snapshots, cancellationToken),
+                cancellationToken
+            );
+        return result.ToHttpResult();
     }
 
     private static async Task<Results<Ok<DeniedActions>, ProblemHttpResult>> GetGuestDeniedActionsAsync(
@@ -160,15 +159,14 @@ internal static class PickersApi
             return lookupError!.ToProblem();
         }
 
-        return ToHttpResult(
-            await readers
-                .For(cluster, CallerScope.Current)
-                .ReadAsync(
-                    CacheDuration,
-                    client => HardwareChoicesReader.ReadAsync(client, node, cancellationToken),
-                    cancellationToken
-                )
-        );
+        var result = await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(
+                CacheDuration,
+                client => HardwareChoicesReader.ReadAsync(client, node, cancellationToken),
+                cancellationToken
+            );
+        return result.ToHttpResult();
     }
 
     private static async Task<Results<Ok<DownloadableTemplates>, ProblemHttpResult>> GetDownloadableTemplatesAsync(
@@ -185,27 +183,26 @@ internal static class PickersApi
             return lookupError!.ToProblem();
         }
 
-        return ToHttpResult(
-            await readers
-                .For(cluster, CallerScope.Current)
-                .ReadAsync(
-                    CacheDuration,
-                    async client => new DownloadableTemplates([
-                        .. (await client.GetApplianceTemplatesAsync(node, cancellationToken))
-                            .OrderBy(t => t.Section != "system")
-                            .ThenBy(t => t.Template, StringComparer.Ordinal)
-                            .Take(MaxTemplates)
-                            .Select(t => new DownloadableTemplate(
-                                t.Template,
-                                t.Package,
-                                t.Version,
-                                t.Section,
-                                t.Headline
-                            )),
-                    ]),
-                    cancellationToken
-                )
-        );
+        var result = await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(
+                CacheDuration,
+                async client => new DownloadableTemplates([
+                    .. (await client.GetApplianceTemplatesAsync(node, cancellationToken))
+                        .OrderBy(t => t.Section != "system")
+                        .ThenBy(t => t.Template, StringComparer.Ordinal)
+                        .Take(MaxTemplates)
+                        .Select(t => new DownloadableTemplate(
+                            t.Template,
+                            t.Package,
+                            t.Version,
+                            t.Section,
+                            t.Headline
+                        )),
+                ]),
+                cancellationToken
+            );
+        return result.ToHttpResult();
     }
 
     private static async Task<Results<Ok<DeniedActions>, ProblemHttpResult>> FindDeniedAsync(
@@ -225,9 +222,6 @@ internal static class PickersApi
 
     // Version 7 needs the fewest privileges, so an unknown version disables no action by mistake.
     private static int GetMajorVersion(NodeView? node) => PrivilegeCatalog.ParseMajorVersion(node?.Version) ?? 7;
-
-    private static Results<Ok<T>, ProblemHttpResult> ToHttpResult<T>(Result<T, ApiError> result)
-        where T : class => result.Value is { } value ? TypedResults.Ok(value) : result.Error!.ToProblem();
 
     private static Result<(LiveCluster Cluster, GuestView Guest), ApiError> FindListedGuest(
         LiveClusters clusters,

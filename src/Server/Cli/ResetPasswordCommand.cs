@@ -1,4 +1,3 @@
-using System.Data.Common;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;
 
@@ -9,75 +8,55 @@ namespace Jarvis.Server.Cli;
 /// </summary>
 internal static class ResetPasswordCommand
 {
-    public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)
+    public static Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken) =>
+        OfflineAccountCommand.RunAsync(args, account => ResetAsync(args, account, cancellationToken));
+
+    private static async Task<string?> ResetAsync(
+        ParsedArguments args,
+        OfflineAccount account,
+        CancellationToken cancellationToken
+    )
     {
-        var configuration = CommandSettings.Load(args);
-        var data = CommandSettings.GetAccessibleDataFolder(configuration);
-        var admin = configuration["Auth:AdminUser"] ?? "admin";
-        var user = Account.NormalizeName(args.Flags.GetValueOrDefault("--user", admin));
-        try
+        var (configuration, data, user, isAdmin) = account;
+        var password = await SecretPrompt.ReadAsync(
+            args,
+            "--password-file",
+            "New password: ",
+            "Confirm password: ",
+            cancellationToken
+        );
+        if (password is null)
         {
-            if (!File.Exists(data.File("jarvis.db")))
-            {
-                return await FailAsync(
-                    $"there is no jarvis.db in {data.Path}. Specify the data folder with --data DIR."
-                );
-            }
-
-            var password = await SecretPrompt.ReadAsync(
-                args,
-                "--password-file",
-                "New password: ",
-                "Confirm password: ",
-                cancellationToken
-            );
-            if (password is null)
-            {
-                return await FailAsync("the passwords do not match; nothing was changed.");
-            }
-
-            if (password.Length is < AdminPasswordFile.MinLength or > LoginRequest.MaxPasswordLength)
-            {
-                return await FailAsync(
-                    $"the password has {password.Length} characters, but must have {AdminPasswordFile.MinLength} to "
-                        + $"{LoginRequest.MaxPasswordLength}."
-                );
-            }
-
-            var keepAccess = args.Flags.ContainsKey("--keep-access");
-            if (PasswordReset.Apply(data, user, password, keepAccess, TimeProvider.System) is not { } revoked)
-            {
-                return await FailAsync(
-                    $"there is no account '{user}'. To create the first account, open the setup link that the "
-                        + $"server prints at startup."
-                );
-            }
-
-            await args.Console.Output.WriteLineAsync(
-                $"Changed the password of {user} and ended the account's sessions."
-            );
-            if (revoked.Count > 0)
-            {
-                await args.Console.Output.WriteLineAsync($"Revoked {Credential.Describe(revoked)}.");
-            }
-
-            if (user == admin)
-            {
-                await UpdatePasswordFilesAsync(configuration, data, password);
-            }
-
-            return 0;
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or DbException)
-        {
-            return await FailAsync(StorageFailure.Describe(e) ?? e.Message);
+            return "the passwords do not match; nothing was changed.";
         }
 
-        async Task<int> FailAsync(string reason)
+        if (password.Length is < AdminPasswordFile.MinLength or > LoginRequest.MaxPasswordLength)
         {
-            await args.Console.Error.WriteLineAsync($"jarvis: {reason}");
-            return CliCommands.Failed;
+            return $"the password has {password.Length} characters, but must have {AdminPasswordFile.MinLength} to "
+                + $"{LoginRequest.MaxPasswordLength}.";
         }
+
+        var keepAccess = args.Flags.ContainsKey("--keep-access");
+        if (PasswordReset.Apply(data, user, password, keepAccess, TimeProvider.System) is not { } revoked)
+        {
+            return $"there is no account '{user}'. To create the first account, open the setup link that the "
+                + $"server prints at startup.";
+        }
+
+        await args.Console.Output.WriteLineAsync(
+            $"Changed the password of {user} and ended the account's sessions."
+        );
+        if (revoked.Count > 0)
+        {
+            await args.Console.Output.WriteLineAsync($"Revoked {Credential.Describe(revoked)}.");
+        }
+
+        if (isAdmin)
+        {
+            await UpdatePasswordFilesAsync(configuration, data, password);
+        }
+
+        return null;
 
         // The emergency sign-in checks only the password file. At startup, the server ignores a file whose password it
         // has already applied.

@@ -237,7 +237,7 @@ internal static class LookupApi
                         r.Content ?? "unknown",
                         r.Format,
                         r.Size,
-                        FromUnixTime(r.CTime),
+                        UnixTime.FromSeconds(r.CTime),
                         r.VmId is > 0 ? r.VmId : null
                     )),
             ],
@@ -259,7 +259,4 @@ internal static class LookupApi
         var clean = string.Concat(line.Where(c => !char.IsControl(c)));
         return ShortText.Cut(clean, MaxLineLength);
     }
-
-    internal static DateTimeOffset? FromUnixTime(long? seconds) =>
-        seconds is > 0 and <= TimestampLimits.MaxUnixSeconds ? DateTimeOffset.FromUnixTimeSeconds(seconds.Value) : null;
 }

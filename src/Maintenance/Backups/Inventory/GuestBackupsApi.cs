@@ -51,7 +51,7 @@ internal static class GuestBackupsApi
         new(
             volume.VolId,
             storage,
-            LookupApi.FromUnixTime(volume.CTime),
+            UnixTime.FromSeconds(volume.CTime),
             volume.Size,
             volume.Notes,
             volume.Protected is true
