@@ -133,7 +133,7 @@ internal sealed class OldSnapshotTools(
     }
 
     private static StepOutline OutlineDeleteOld() =>
-        new() { NeedsPlan = true, Warnings = [PlanWarning.DataLoss("A deleted snapshot cannot be recovered.")] };
+        new() { NeedsPlan = true, Warnings = [SnapshotTools.DeletionWarning] };
 
     private static string GetBinding(GuestView guest, Snapshot snapshot) =>
         FormattableString.Invariant($"{guest.Vmid} {snapshot.Name} {snapshot.SnapTime}");

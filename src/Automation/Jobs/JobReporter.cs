@@ -39,7 +39,7 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
             ToolOutcome.Completed => JobStatus.Completed,
             _ => JobStatus.Stopped,
         };
-        var named = outcome?.CancelledBy is { } actor ? NameActor(job, actor) : job;
+        var named = outcome?.CancelledBy is { } actor ? DescribeCancellation(job, actor) : job;
         var report = Create(named, status, caller, outcome?.Result);
         return new(withholdsFiles ? WithholdFiles(report, job) : report, JsonElement.Parse(job.Arguments))
         {
@@ -165,23 +165,36 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
                 .OfType<string>();
     }
 
-    /// <summary>The gate's texts name the caller that cancelled a job by its ID, such as <c>person:anna</c>.</summary>
-    private static Job NameActor(Job job, string actor)
+    /// <summary>The gate stores the caller that cancelled a job by its ID, such as <c>person:anna</c>. Users see its name.</summary>
+    private Job DescribeCancellation(Job job, string actor)
     {
-        var name = ActorNames.Describe(actor, null, showKeyName: true);
+        var reason = StopText.DescribeCancellation(ActorNames.Describe(actor, null, showKeyName: true));
+        var steps = job.Steps.ToList();
+        var index = steps.FindLastIndex(step => step.State is not JobStepState.Pending);
+        if (index >= 0 && WasCancelled(steps[index]))
+        {
+            var detail = steps[index].State switch
+            {
+                JobStepState.Unknown => StopText.DescribeUnknownRun(reason),
+                JobStepState.Failed => StopText.DescribeFailedRun(reason),
+                _ => StopText.DescribeJob(reason),
+            };
+            steps[index] = steps[index] with { Detail = detail };
+        }
+
         return job with
         {
-            StopReason = job.StopReason?.Replace(actor, name, StringComparison.Ordinal),
-            Steps =
-            [
-                .. job.Steps.Select(step =>
-                    step with
-                    {
-                        Detail = step.Detail?.Replace(actor, name, StringComparison.Ordinal),
-                    }
-                ),
-            ],
+            StopReason = StopText.DescribeJob(reason),
+            Steps = steps,
         };
+    }
+
+    /// <summary>For the last step of a cancelled job. The gate stores no run for a wait, a read or a refused step.</summary>
+    private bool WasCancelled(JobStep step)
+    {
+        var outcome = step.AuditId is null ? null : getKernel().Invoker.Find(step.AuditId);
+        return step is { HasFailed: true, WasInterrupted: false, Detail: not null }
+            && (outcome is null || outcome.CancelledBy is not null);
     }
 
     private static JobStepReport CreateStep(JobStep step, int number, ToolOutput? output, JobStatus status)

@@ -61,6 +61,7 @@ internal sealed class FixApprovals(
             fix.Plan with
             {
                 Summary = Sanitize($"{fix.Description.TrimEnd('.')}."),
+                Headline = null,
                 HasOwnSummary = true,
             },
             ComputeDigest(fix.Plan),

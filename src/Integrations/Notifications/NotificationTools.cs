@@ -45,9 +45,11 @@ internal sealed class NotificationTools(MessagePublisher sender)
             );
         }
 
+        var headline = $"Send a notification {(channel is null ? "to all channels" : $"to {channel}")}";
         var plan = new Plan
         {
-            Summary = $"Send a notification {(channel is null ? "to all channels" : $"to {channel}")}: {text}",
+            Summary = $"{headline}: {text}",
+            Headline = headline,
         };
         return new(plan, (run, cancellationToken) =>
             SendAsync(text, channel, hasChannels: channels.Count > 0, run, cancellationToken)

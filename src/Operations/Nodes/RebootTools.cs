@@ -233,9 +233,11 @@ internal sealed class RebootTools(
             );
         }
 
+        var headline = $"Reboot {node}{(delayS > 0 ? $" in {delayS} s" : "")}";
         return new()
         {
-            Summary = $"Reboot {node}{(delayS > 0 ? $" in {delayS} s" : "")}. {impact}.",
+            Summary = $"{headline}. {impact}.",
+            Headline = headline,
             Changes =
             [
                 .. running.Select(g => new Change(FormatGuest(g.Key), "running", DescribeBootBehavior(g.Value))

@@ -1,5 +1,6 @@
 using Jarvis.Integrations.Clusters;
 using Jarvis.Operations.Planning;
+using Jarvis.Safety;
 
 namespace Jarvis.Operations.Nodes;
 
@@ -8,7 +9,13 @@ namespace Jarvis.Operations.Nodes;
 /// <param name="Node">The node itself, or the guest's node.</param>
 /// <param name="Reason">A sentence that names the target.</param>
 /// <param name="IsRunning">False for a stopped guest, which does not have to be included now.</param>
-public sealed record ProtectedResource(string Id, string Node, string Reason, bool IsRunning);
+public sealed record ProtectedResource(string Id, string Node, string Reason, bool IsRunning)
+{
+    internal Target ToTarget(string cluster) =>
+        ResourceRef.Parse(Id).Vmid is { } vmid
+            ? new(cluster, Kind.Guest, PlanText.FormatNumber(vmid))
+            : new(cluster, Kind.Node, Node);
+}
 
 /// <summary>Lists the protected targets on nodes. The gate decides whether they may be included.</summary>
 internal sealed class ShutdownProtection(IProtectionReader protections)

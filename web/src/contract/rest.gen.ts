@@ -17494,6 +17494,8 @@ export interface components {
             readonly tier: components["schemas"]["Tier"];
             readonly raisedBecause: null | string;
             readonly summary: string;
+            /** @description The first clause of the summary. Null if the summary has no further details. */
+            readonly headline?: null | string;
             /** @description False for a call without a plan, whose summary is the tool's name and its description for models. */
             readonly hasOwnSummary: boolean;
             readonly subject: null | components["schemas"]["PlanSubject"];

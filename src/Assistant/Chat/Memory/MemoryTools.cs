@@ -45,7 +45,12 @@ internal sealed class MemoryTools(
             StorableMemoryTier tier = StorableMemoryTier.Semantic
     )
     {
-        var plan = new Plan { Summary = $"Remember: {text}", Undo = "delete the memory" };
+        var plan = new Plan
+        {
+            Summary = $"Remember: {text}",
+            Headline = "Remember",
+            Undo = "delete the memory",
+        };
         return new(plan, (run, cancellationToken) => SaveAsync(text, tier, run, cancellationToken));
     }
 

@@ -46,9 +46,11 @@ internal sealed class ReminderTools(StandingRequestStore store, DeliveryDescribe
             );
         }
 
+        var headline = $"Set a reminder for {Timestamps.Format(at.At)}";
         var plan = new Plan
         {
-            Summary = $"Set a reminder for {Timestamps.Format(at.At)}: {text}",
+            Summary = $"{headline}: {text}",
+            Headline = headline,
             Undo = "cancel the reminder",
         };
         return new(plan, (run, cancellationToken) => AddAsync(text, at, run, cancellationToken));

@@ -55,7 +55,8 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
         return request;
     }
 
-    public async Task<StandingRequestEntity> CreateScheduledAsync(
+    /// <summary>Returns the request, and its description without the question.</summary>
+    public async Task<(StandingRequestEntity Request, string Headline)> CreateScheduledAsync(
         string schedule,
         RequestTerms terms,
         CancellationToken cancellationToken
@@ -82,9 +83,9 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
         request.TimeZone = timing.Zone.Id;
         request.NextRunAt = runs[0];
         request.ExpiresAt = timing.IsRecurring ? request.ExpiresAt : runs[0];
-        request.Description =
-            $"Report {timing.Describe()} ({timing.Zone.Id}): “{DisplayFormat.Capitalize(request.Question!)}”";
-        return request;
+        var headline = $"Report {timing.Describe()} ({timing.Zone.Id})";
+        request.Description = $"{headline}: “{DisplayFormat.Capitalize(request.Question!)}”";
+        return (request, headline);
     }
 
     /// <summary>Compares a whole year of runs, in UTC, because daylight saving brings two of them closer once.</summary>

@@ -68,7 +68,7 @@ internal sealed class StandingRequestTools(
             terms,
             cancellationToken
         );
-        return PlanAdd(request);
+        return PlanAdd(request, request.Description);
     }
 
     [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope), ClusterWide]
@@ -98,7 +98,12 @@ internal sealed class StandingRequestTools(
             string? until = null,
         [Length(1, 64), Description(ZoneDescription), Format(ValueFormat.Strict)] string? timeZone = null,
         CancellationToken cancellationToken = default
-    ) => PlanAdd(await factory.CreateScheduledAsync(schedule, new(question, until, timeZone), cancellationToken));
+    )
+    {
+        var terms = new RequestTerms(question, until, timeZone);
+        var (request, headline) = await factory.CreateScheduledAsync(schedule, terms, cancellationToken);
+        return PlanAdd(request, headline);
+    }
 
     [Tool(Tier.Green, Scope = ScopeAccess.AnyScope)]
     [Description("Lists the user's standing requests and scheduled reports, with what has been seen so far.")]
@@ -147,11 +152,12 @@ internal sealed class StandingRequestTools(
             ? $"{request.Description}."
             : $"{request.Description}. The request ends on {Timestamps.Format(request.ExpiresAt)}.";
 
-    private Planned<StandingRequestResult> PlanAdd(StandingRequestEntity request)
+    private Planned<StandingRequestResult> PlanAdd(StandingRequestEntity request, string headline)
     {
         var plan = new Plan
         {
             Summary = Summarize(request),
+            Headline = headline,
             WarningDetails = request.Question is null
                 ? []
                 :

@@ -40,9 +40,9 @@ internal sealed class PlanSurveyor(
         var planned = call.Plan?.WarningDetails ?? [];
         return from touched in call.Touched
             where touched.Effect is Effect.Interrupts && touched.State.Target.Kind is Kind.Node
-            from reason in protections.ListOnNode(touched.State)
-            where !planned.Any(warning => warning.Text.StartsWith(reason, StringComparison.Ordinal))
-            select PlanWarning.Downtime($"{reason} This action can interrupt it.");
+            from found in protections.ListOnNode(touched.State)
+            where !planned.Any(warning => warning.ProtectedTarget == found.Target)
+            select PlanWarning.Downtime($"{found.Reason} This action can interrupt it.");
     }
 
     /// <summary>A start, a stop or a backup gets no warning, because it leaves the guest's definition as it is.</summary>

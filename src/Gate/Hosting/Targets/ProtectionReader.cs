@@ -18,8 +18,11 @@ internal sealed class ProtectionReader(Func<SafetyKernel> getKernel, TargetState
         Describe(await FindNodeAsync(cluster, node, cancellationToken));
 
     /// <summary>Lists a node and the guests that stop with it, as far as they are protected.</summary>
-    public IEnumerable<string> ListOnNode(TargetState node) =>
-        node.Holds.Prepend(node).Select(Describe).OfType<string>();
+    public IEnumerable<(Target Target, string Reason)> ListOnNode(TargetState node) =>
+        from state in node.Holds.Prepend(node)
+        let reason = Describe(state)
+        where reason is not null
+        select (state.Target, reason);
 
     /// <summary>For a storage that the cluster state lacks. A rule can name it as shared, or on any node.</summary>
     public string? FindForStorage(LiveCluster cluster, string name) =>

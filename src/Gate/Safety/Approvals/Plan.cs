@@ -7,6 +7,10 @@ public sealed record Plan
 {
     public required string Summary { get; init; }
 
+    /// <summary>The first clause of a summary that continues with details. It is the title of the approval.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Headline { get; init; }
+
     /// <summary>What the call is about, if neither its targets nor its arguments name it.</summary>
     public PlanSubject? Subject { get; init; }
     public IReadOnlyList<Change> Changes { get; init; } = [];
@@ -62,6 +66,14 @@ public sealed record Plan
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SecretRequest? AsksForSecret { get; init; }
+
+    /// <summary>Continues the summary, and keeps the headline.</summary>
+    public Plan Append(string sentence) =>
+        this with
+        {
+            Summary = $"{Summary} {sentence}",
+            Headline = Headline ?? Summary,
+        };
 }
 
 /// <param name="Argument">The name of the tool's <see cref="SecretText"/> argument, in snake_case.</param>
@@ -127,6 +139,10 @@ public sealed record ShownPlan
     public required Tier Tier { get; init; }
     public required string? RaisedBecause { get; init; }
     public required string Summary { get; init; }
+
+    /// <summary>The first clause of the summary. Null if the summary has no further details.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Headline { get; init; }
 
     /// <summary>False for a call without a plan, whose summary is the tool's name and its description for models.</summary>
     public bool HasOwnSummary { get; init; } = true;

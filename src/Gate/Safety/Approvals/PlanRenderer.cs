@@ -53,6 +53,7 @@ internal sealed class PlanRenderer(OutputPolicy output)
             Undo = Sanitize(call.Plan?.Undo),
             UntrustedSources = sources,
             ModelSays = Sanitize(turn.Reason),
+            Headline = Sanitize(call.Plan?.Headline),
             AsksForSecret = call.Plan?.AsksForSecret,
             Steps = steps.Count == 0 ? null : steps,
             Blocks = call.Plan?.Blocks is [_, ..] blocks ? [.. blocks.Select(block => block.Escape())] : null,

@@ -42,6 +42,10 @@ public sealed record PlanWarning(string Text, WarningSeverity Severity = Warning
     [JsonIgnore]
     public ResourceUse? Uses { get; init; }
 
+    /// <summary>The node or guest whose protection the warning reports.</summary>
+    [JsonIgnore]
+    public Target? ProtectedTarget { get; init; }
+
     /// <summary>The guest that the call selects but the plan leaves out, if the warning is about one.</summary>
     public SkippedGuest? Skipped { get; init; }
 

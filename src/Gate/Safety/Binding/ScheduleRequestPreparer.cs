@@ -255,9 +255,8 @@ internal sealed class ScheduleRequestPreparer(
             .Append((Text: stateError, Cause: call.StateErrorCause))
             .Where(obstacle => obstacle.Text is not null);
         var action = call.Plan?.Summary ?? DescribeCall(call);
-        return request with
+        return request.Append(action) with
         {
-            Summary = $"{request.Summary} {action}",
             Subject = call.Plan?.Subject,
             Changes = [.. request.Changes, .. call.Plan?.Changes ?? []],
             Blocks = call.Plan?.Blocks ?? [],

@@ -9,6 +9,8 @@ public sealed class Tool
     private readonly ToolMethod _body;
     private readonly ToolMethod? _escalate;
     private readonly ToolMethod? _outline;
+    private readonly bool _needsPlan;
+    private readonly string? _stepUndo;
     private readonly Lazy<JsonElement?> _resultSchema;
     private Func<object>? _getToolset;
 
@@ -47,6 +49,8 @@ public sealed class Tool
         _body = body;
         _escalate = escalate;
         _outline = outline;
+        _needsPlan = attribute.NeedsPlan;
+        _stepUndo = attribute.StepUndo;
         Waits = attribute.Waits;
         PlansManyGuests = attribute.PlansManyGuests;
         RunsJob = parameters.Members.Any(m => m.Type == typeof(IReadOnlyList<JobStepCall>));
@@ -203,6 +207,9 @@ public sealed class Tool
     internal Raised? GetEscalation(object?[] values) =>
         (Raised?)_escalate?.Invoke(null, values, null, CancellationToken.None);
 
-    internal StepOutline? GetOutline(object?[] values, CallOrigin origin = CallOrigin.Caller) =>
-        (StepOutline?)_outline?.Invoke(null, values, origin, CancellationToken.None);
+    internal StepOutline GetOutline(object?[] values, CallOrigin origin = CallOrigin.Caller)
+    {
+        var outline = (StepOutline?)_outline?.Invoke(null, values, origin, CancellationToken.None) ?? new();
+        return outline with { NeedsPlan = outline.NeedsPlan || _needsPlan, Undo = outline.Undo ?? _stepUndo };
+    }
 }

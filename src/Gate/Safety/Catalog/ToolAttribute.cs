@@ -73,6 +73,15 @@ public class ToolAttribute(Tier tier) : Attribute
     /// </summary>
     public string? Outline { get; set; }
 
+    /// <summary>
+    /// Refuses a job in which this step cannot be planned before its turn, because the plan holds consent that the
+    /// arguments cannot give, such as a list of packages.
+    /// </summary>
+    public bool NeedsPlan { get; set; }
+
+    /// <summary>How to undo a step of a job that cannot be planned before its turn, unless its <see cref="Outline"/> says so.</summary>
+    public string? StepUndo { get; set; }
+
     /// <summary>What a GREEN tool waits for.</summary>
     public WaitKind Waits { get; set; }
 

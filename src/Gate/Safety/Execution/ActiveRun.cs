@@ -39,7 +39,7 @@ internal sealed class ActiveRun(string id, string actor, bool writes) : IDisposa
             CancelledBy = actor;
         }
 
-        Stop($"{actor} cancelled it");
+        Stop(StopText.DescribeCancellation(actor));
     }
 
     /// <summary>Stops this run for the same reason as another one.</summary>

@@ -247,16 +247,12 @@ internal sealed class ToolExecutor(KernelContext context)
                     );
                 outcome =
                     invoked && call.Tier > Tier.Green
-                        ? new ToolOutcome.Unknown(
-                            $"The action was stopped while running: {reason}.",
-                            upid,
-                            run.Snapshot
-                        )
+                        ? new ToolOutcome.Unknown(StopText.DescribeUnknownRun(reason), upid, run.Snapshot)
                         {
                             AuditId = activeRun.Id,
                             Verdict = verdict,
                         }
-                        : new ToolOutcome.Failed($"The action did not complete: {reason}.", upid, run.Snapshot)
+                        : new ToolOutcome.Failed(StopText.DescribeFailedRun(reason), upid, run.Snapshot)
                         {
                             AuditId = activeRun.Id,
                             Verdict = verdict,

@@ -111,6 +111,7 @@ internal static class FileConsentRules
             return plan with
             {
                 Summary = $"Let {recipient.Name} read the content of files{start}.",
+                Headline = null,
                 HasOwnSummary = true,
                 AsksForFileConsent = new(recipient, IsOnlyReason: true),
             };

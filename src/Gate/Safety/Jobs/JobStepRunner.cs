@@ -180,7 +180,7 @@ internal sealed class JobStepRunner
         }
     }
 
-    public static string DescribeStop(ActiveRun run) => $"It was stopped because {run.StopReason ?? "it timed out"}.";
+    public static string DescribeStop(ActiveRun run) => StopText.DescribeJob(run.StopReason ?? "it timed out");
 
     public StoredJob Update(string id, Func<StoredJob, StoredJob> change) =>
         _context.Store.Write(transaction => transaction.Jobs.Update(id, change));

@@ -14,8 +14,7 @@ internal static class StepOutliner
         HostDelegates host
     )
     {
-        var outline = call.Tool.GetOutline(call.Values, call.Undo is null ? CallOrigin.Caller : CallOrigin.Undo)
-            ?? new();
+        var outline = call.Tool.GetOutline(call.Values, call.Undo is null ? CallOrigin.Caller : CallOrigin.Undo);
         if (outline.NeedsPlan && note is not null)
         {
             throw new InvalidArgumentsException(

@@ -47,6 +47,7 @@ internal sealed record PreparedUndo(string Run, StoredUndo Stored, IReadOnlyList
         plan with
         {
             Summary = Conceal(plan.Summary)!,
+            Headline = Conceal(plan.Headline),
             Changes = [.. plan.Changes.Select(row => row with { After = Conceal(row.After) })],
             WarningDetails = [.. plan.WarningDetails.Select(warning => warning with { Text = Conceal(warning.Text)! })],
         };

@@ -179,9 +179,11 @@ internal sealed class FileTools(
             cancellationToken
         );
         FileTransferService.EnsureReplaceable(shell.Host, destination);
+        var headline = $"Write {destination.Path} on {shell.Node} with this content";
         var plan = new Plan
         {
-            Summary = $"Write {destination.Path} on {shell.Node} with this content: {content}",
+            Summary = $"{headline}: {content}",
+            Headline = headline,
             Changes =
             [
                 new(

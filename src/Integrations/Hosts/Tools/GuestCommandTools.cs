@@ -120,24 +120,32 @@ internal sealed class GuestCommandTools(
 
     private static Raised? RaiseExecuteInGuest(string command) => ShellTools.RaiseExecuteCommand(command);
 
-    private static Plan CreatePowerShellPlan(GuestHandle handle, string command) =>
-        new()
+    private static Plan CreatePowerShellPlan(GuestHandle handle, string command)
+    {
+        var headline = $"Run in PowerShell inside {handle.DisplayName}, as SYSTEM";
+        return new()
         {
-            Summary = $"Run in PowerShell inside {handle.DisplayName}, as SYSTEM: {command}",
+            Summary = $"{headline}: {command}",
+            Headline = headline,
             WarningDetails = ["Jarvis does not recognize dangerous Windows commands. Review the command yourself."],
             Binds = [PowerShellBinding],
         };
+    }
 
-    private static Plan CreateShellPlan(GuestHandle handle, string command) =>
-        new()
+    private static Plan CreateShellPlan(GuestHandle handle, string command)
+    {
+        var headline = $"Run in a shell inside {handle.DisplayName}, as root";
+        return new()
         {
-            Summary = $"Run in a shell inside {handle.DisplayName}, as root: {command}",
+            Summary = $"{headline}: {command}",
+            Headline = headline,
             WarningDetails =
             [
                 "Jarvis cannot verify what this command does. Review it yourself.",
                 .. ShellTools.GetWarnings(CommandPolicy.Read(command, null, null)),
             ],
         };
+    }
 
     private GuestHandle RequireRunning(GuestHandle handle)
     {

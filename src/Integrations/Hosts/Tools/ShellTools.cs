@@ -90,9 +90,11 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
     {
         var shell = shellService.GetShell(node, cluster);
         var analysis = CommandPolicy.Read(command, shell.Cluster.Key, shell.Node);
+        var headline = $"Run in a shell on {shell.Node}, as {shell.Host.User}";
         var plan = new Plan
         {
-            Summary = $"Run in a shell on {shell.Node}, as {shell.Host.User}: {command}",
+            Summary = $"{headline}: {command}",
+            Headline = headline,
             Touches = analysis.Touches,
             WarningDetails =
             [

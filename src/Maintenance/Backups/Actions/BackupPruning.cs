@@ -68,12 +68,12 @@ internal static class BackupPruning
             );
         }
 
-        plan = plan with
+        var pruning =
+            $"The storage keeps {guest.Retention}, so pruning will then delete "
+            + $"{Plural.Format(guest.Pruned.Count, "old backup")}."
+            + (guest.AtRisk.Count == 0 ? "" : " First protect the last backup of the earlier guest with this ID.");
+        plan = plan.Append(pruning) with
         {
-            Summary =
-                $"{plan.Summary} The storage keeps {guest.Retention}, so pruning will then delete "
-                + $"{Plural.Format(guest.Pruned.Count, "old backup")}."
-                + (guest.AtRisk.Count == 0 ? "" : " First protect the last backup of the earlier guest with this ID."),
             Changes =
             [
                 .. guest.AtRisk.Select(LastBackups.DescribeProtection),

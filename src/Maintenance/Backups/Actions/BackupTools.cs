@@ -112,23 +112,17 @@ internal sealed class BackupTools(
         }
 
         warnings.Add(StorageSpace.Describe(targetStorage, status.MaxDisk));
+        var outline = OutlineBackupGuest(mode);
         var plan = new Plan
         {
             Summary =
                 $"Back up {handle.Guest.DisplayName} to "
                 + $"{targetStorage.Name}{(mode is BackupMode.Snapshot ? "" : $" in {mode.ToString().ToLowerInvariant()} mode")}.",
-            Touches =
-                mode is BackupMode.Snapshot
-                    ? []
-                    :
-                    [
-                        new(
-                            new(Kind.Guest, handle.Vmid.ToString(CultureInfo.InvariantCulture), handle.Cluster.Key),
-                            Effect.Interrupts
-                        ),
-                    ],
+            Touches = outline.Effect is { } effect
+                ? [new(new(Kind.Guest, handle.Vmid.ToString(CultureInfo.InvariantCulture), handle.Cluster.Key), effect)]
+                : [],
             WarningDetails = warnings,
-            Undo = OutlineBackupGuest(mode).Undo,
+            Undo = outline.Undo,
         };
         var pruning = await BackupPruning.AddToPlanAsync(plan, handle, targetStorage, prune, cancellationToken);
         var request = new BackupRequest
@@ -232,12 +226,13 @@ internal sealed class BackupTools(
             },
             cancellationToken
         );
+        var headline =
+            $"Restore {DescribeBackup(liveCluster, backup, config?.Name)} as {kind} {vmid.ToString(CultureInfo.InvariantCulture)} on "
+            + $"{node}{(targetStorage is null ? "" : $", with its disks on {targetStorage}")}";
         var plan = new Plan
         {
-            Summary =
-                $"Restore {DescribeBackup(liveCluster, backup, config?.Name)} as {kind} {vmid.ToString(CultureInfo.InvariantCulture)} on "
-                + $"{node}{(targetStorage is null ? "" : $", with its disks on {targetStorage}")}."
-                + (start ? " Then start it." : ""),
+            Summary = start ? $"{headline}. Then start it." : $"{headline}.",
+            Headline = headline,
             Subject = GetSubject(liveCluster, backup),
             Binds = targetStorage is null ? [] : [$"storage: {targetStorage}"],
             Changes =

@@ -116,8 +116,12 @@ internal sealed class DeletedGuestTools(
         if (await FindBackupAsync(liveCluster, guest, volume, cancellationToken) is not { } backup)
         {
             var absence = DescribeAbsence(liveCluster, guest, volume);
-            var summary = $"Remove {guest.GetDisplayName()} from Recently deleted. Its final backup {absence}.";
-            return new(new() { Summary = summary, Subject = subject }, (run, _) =>
+            var removal = new Plan
+            {
+                Summary = $"Remove {guest.GetDisplayName()} from Recently deleted.",
+                Subject = subject,
+            };
+            return new(removal.Append($"Its final backup {absence}."), (run, _) =>
                 RemoveEntryWithoutBackupAsync(guest, run)
             );
         }

@@ -99,10 +99,11 @@ internal static class BackupJobPlans
     {
         var guests = job.SelectGuests(view);
         var offline = view.Nodes.Where(n => n.Status is not NodeStatus.Online && guests.Any(g => g.Node == n.Name));
+        var headline = $"Run {job.Description} now";
         return new()
         {
-            Summary =
-                $"Run {job.Description} now: back up {Plural.Format(guests.Count, "guest")}, on all their nodes at once.",
+            Summary = $"{headline}: back up {Plural.Format(guests.Count, "guest")}, on all their nodes at once.",
+            Headline = headline,
             Subject = new(job.Name),
             Changes = [.. NameJob(job), new("New backups", null, ListNames(guests))],
             Touches = GetTargets(job, guests, view),

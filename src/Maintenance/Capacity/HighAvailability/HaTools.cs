@@ -22,11 +22,12 @@ public sealed record HaResourceReport(string Cluster, [Unit(UnitKind.GuestId)] i
 internal sealed class HaTools(TargetResolver resolver, DependencyService dependencies, SettingWriter writer)
 {
     private const string ObjectKind = "ha-resource";
+    private const string AddUndo = "remove the guest from HA";
     private const string Started = "started";
     private const string Stopped = "stopped";
 
     [
-        Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Outline = nameof(OutlineAdd)),
+        Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, StepUndo = AddUndo),
         Description(
             "Adds a guest to high availability (HA), so that it restarts on another node if its node fails. "
                 + "A running guest keeps running, and a stopped guest stays stopped."
@@ -101,13 +102,14 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
             )
         );
         var inGroup = haGroup is null ? "" : $", in the group {haGroup.Group}";
+        var headline = $"Add {name} to HA{inGroup}";
         var plan = new Plan
         {
-            Summary =
-                $"Add {name} to HA{inGroup}. It {(state == Started ? "keeps running" : "stays stopped")} on {node}.",
+            Summary = $"{headline}. It {(state == Started ? "keeps running" : "stays stopped")} on {node}.",
+            Headline = headline,
             Changes = [new("HA state", "not managed", state)],
             WarningDetails = warnings,
-            Undo = OutlineAdd().Undo,
+            Undo = AddUndo,
             Binds = [state],
             BindsOnlyState = true,
         };
@@ -161,9 +163,11 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
                     : $"Proxmox also removes the guest from the HA rule {rule.Rule}."
             )
         );
+        var headline = $"Remove {name} from HA";
         var plan = new Plan
         {
-            Summary = $"Remove {name} from HA. It is not stopped or moved.",
+            Summary = $"{headline}. It is not stopped or moved.",
+            Headline = headline,
             Changes = [new("HA state", resource.State ?? Started, "not managed")],
             WarningDetails = warnings,
             Undo = resource.Group is { } group ? $"add the guest to HA, in the group {group}" : "add the guest to HA",
@@ -248,8 +252,6 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
             throw argument is null ? new WrongStateException(message) : new WrongStateException(message, argument);
         }
     }
-
-    private static StepOutline OutlineAdd() => new() { Undo = "remove the guest from HA" };
 
     private async Task<HaResourceReport> AddAsync(
         GuestHandle handle,

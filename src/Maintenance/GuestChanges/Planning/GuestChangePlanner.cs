@@ -149,6 +149,7 @@ internal sealed class GuestChangePlanner(
         var plan = new Plan
         {
             Summary = $"{summary}: revert {Plural.Format(writes.Count, "file")}.",
+            Headline = summary,
             Blocks = CreateUndoBlocks(writes, undo.Reload),
             Binds = id is null ? [change.Id.ToString()] : [],
             WarningDetails =

@@ -123,11 +123,11 @@ internal static class ShutdownPlanText
         ];
         var seconds =
             (nodes.Count == 0 ? 30 : 180) + stages.Sum(stage => 10 + stage.Max(guest => guest.StartDelaySeconds));
+        var headline = $"Start {sequence.GetSubject(cluster)}";
         return new()
         {
-            Summary =
-                $"Start {sequence.GetSubject(cluster)}: {Plural.Format(nodes.Count, "node")} "
-                + $"and {Plural.Format(guests.Count, "guest")}.",
+            Summary = $"{headline}: {Plural.Format(nodes.Count, "node")} and {Plural.Format(guests.Count, "guest")}.",
+            Headline = headline,
             Changes =
             [
                 .. nodes.Select(node => new Change(node.Name, null, "wake if it is off")),

@@ -106,18 +106,22 @@ internal sealed class ShutdownPlanner(
         var consent = isOnBattery
             ? "The power plan shuts it down too, last."
             : "It is shut down only if an administrator includes it.";
+        var headline = node is null ? $"Shut down {cluster.Entry.Name}" : $"Shut down {node} and its {guestCount}";
         var plan = new Plan
         {
-            Summary = node is null
-                ? $"Shut down {cluster.Entry.Name}: {guestCount} and {Plural.Format(nodes.Count, "node")}."
-                : $"Shut down {node} and its {guestCount}.",
+            Summary =
+                node is null ? $"{headline}: {guestCount} and {Plural.Format(nodes.Count, "node")}." : $"{headline}.",
+            Headline = headline,
             Changes = [.. ShutdownPlanText.GetShutdownChanges(survey, hasHa)],
             Touches = GetTargets(cluster, nodes),
             WarningDetails =
             [
                 .. (await protection.ListAsync(cluster, nodes, cancellationToken))
                     .Where(target => target.IsRunning)
-                    .Select(target => $"{target.Reason} {consent}"),
+                    .Select(target => new PlanWarning($"{target.Reason} {consent}")
+                    {
+                        ProtectedTarget = target.ToTarget(cluster.Key),
+                    }),
                 .. DescribeOtherGuests(survey, remaining),
                 .. ShutdownPlanText.GetShutdownWarnings(cluster, survey, node is null),
             ],

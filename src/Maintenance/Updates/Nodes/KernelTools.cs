@@ -21,12 +21,7 @@ internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
 
     private static readonly string Script = EmbeddedText.Read(typeof(KernelTools), "list-kernels.sh");
 
-    [Tool(
-        Tier.Orange,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = 10_800,
-        Outline = nameof(OutlineRemoveOldKernels)
-    )]
+    [Tool(Tier.Orange, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 10_800, NeedsPlan = true)]
     [Description(
         "Removes a node's old kernels. Keeps the running one, the two newest, "
             + "the newest of the previous series, pinned ones, and those that a meta-package needs."
@@ -125,8 +120,6 @@ internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
                 $"the old kernels are gone from {node}, and each remaining kernel has its image and initrd"
             );
     }
-
-    private static StepOutline OutlineRemoveOldKernels() => new() { NeedsPlan = true };
 
     private async Task<InstalledKernels> ReadAsync(NodeShell shell, CancellationToken cancellationToken)
     {

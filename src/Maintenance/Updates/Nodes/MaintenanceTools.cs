@@ -94,9 +94,11 @@ internal sealed class MaintenanceTools(
             );
         }
 
+        var headline = $"Run maintenance on {node}";
         var plan = new Plan
         {
-            Summary = $"Run maintenance on {node}: {string.Join(", then ", DescribeSteps())}.",
+            Summary = $"{headline}: {string.Join(", then ", DescribeSteps())}.",
+            Headline = headline,
             Changes =
             [
                 .. migrations.Select(migration => MigrationPlanText.ToChange(migration, " during maintenance")),

@@ -24,9 +24,10 @@ public sealed record RepositoryReport(
 internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner)
 {
     private const int MaxHandles = 10;
+    private const string SwitchUndo = "restore the previous repositories";
     private const int MaxWrites = 50;
 
-    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 900, Outline = nameof(OutlineSwitchRepository))]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 900, StepUndo = SwitchUndo)]
     [Description(
         "Switches a node without a subscription from the enterprise to the no-subscription repositories, and refreshes its package lists. "
             + "With enable or disable, changes exactly those repositories instead."
@@ -85,7 +86,7 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
                 .. change.Disable.Select(handle => new Change(handle, "on", "off")),
             ],
             WarningDetails = warnings,
-            Undo = OutlineSwitchRepository().Undo,
+            Undo = SwitchUndo,
         };
         return new(plan, (run, cancellationToken) =>
             ChangeAsync(live, view.Name, change, isSwitch, run, cancellationToken)
@@ -93,8 +94,6 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
     }
 
     private static JsonArray ToArray(List<string> handles) => [.. handles.Select(handle => (JsonNode)handle)];
-
-    private static StepOutline OutlineSwitchRepository() => new() { Undo = "restore the previous repositories" };
 
     /// <exception cref="WrongStateException">The change is not possible, or not needed.</exception>
     private static async Task<RepositoryChange> FindChangeAsync(

@@ -81,7 +81,8 @@ internal sealed class UpgradeReadinessTools(
             );
         }
 
-        var plan = new Plan { Summary = $"Run {program} --full on {shell.Node}. It does not start the upgrade." };
+        var headline = $"Run {program} --full on {shell.Node}";
+        var plan = new Plan { Summary = $"{headline}. It does not start the upgrade.", Headline = headline };
         return new(plan, (_, cancellationToken) => RunCheckerAsync(shell, program, version, cancellationToken));
     }
 

@@ -78,12 +78,17 @@ internal sealed class PackageTools(
         }
 
         var pending = AptOutput.ParseSimulation(dryRun.Output);
+        var headline =
+            pending.Steps.Count == 0
+                ? $"Install {names} on {shell.Node}"
+                : $"Install {names} and any dependencies on {shell.Node}";
         var plan = new Plan
         {
             Summary =
                 pending.Steps.Count == 0
-                    ? $"Install {names} on {shell.Node} (no change: the newest versions are already installed)."
-                    : $"Install {names} and any dependencies on {shell.Node}.",
+                    ? $"{headline} (no change: the newest versions are already installed)."
+                    : $"{headline}.",
+            Headline = headline,
             Changes = PackageUpgrader.GetChanges(pending),
             WarningDetails = ["Services that use these packages may restart."],
         };

@@ -64,12 +64,10 @@ internal sealed class UpgradeTools(
         }
 
         var containers = GetRunningContainers(shell);
-        var plan = new Plan
-        {
-            Summary =
-                $"Query the package manager for updates, as root, in each running container on {shell.Node} "
-                + $"({containers.Count}). Nothing will be changed.",
-        };
+        var headline =
+            $"Query the package manager for updates, as root, in each running container on {shell.Node} "
+            + $"({containers.Count})";
+        var plan = new Plan { Summary = $"{headline}. Nothing will be changed.", Headline = headline };
         return new(plan, (_, cancellationToken) => QueryContainersAsync(shell, containers, cancellationToken));
     }
 
@@ -104,7 +102,7 @@ internal sealed class UpgradeTools(
         Scope = ScopeAccess.WholeClusters,
         CanIncludeProtected = true,
         TimeoutSeconds = ThreeHours,
-        Outline = nameof(OutlineUpgrade)
+        NeedsPlan = true
     )]
     [Description(
         "Upgrades all packages on a node and reports whether it needs a reboot; "
@@ -158,8 +156,6 @@ internal sealed class UpgradeTools(
         );
     }
 
-    private static StepOutline OutlineUpgrade() => new() { NeedsPlan = true };
-
     private async Task<Plan> AddRebootAsync(
         Plan plan,
         NodeName node,
@@ -170,9 +166,8 @@ internal sealed class UpgradeTools(
         var (liveCluster, view) = reboots.GetOnlineNode(node, cluster);
         var guests = RebootTools.GetRunningGuests(liveCluster, node);
         var rebootPlan = await reboots.PlanAsync(liveCluster, node, guests, 0, cancellationToken);
-        return plan with
+        return plan.Append($"If the upgrade requires it: {rebootPlan.Summary}") with
         {
-            Summary = $"{plan.Summary} If the upgrade requires it: {rebootPlan.Summary}",
             Changes = [.. plan.Changes, .. rebootPlan.Changes],
             Touches = [new(new(Kind.Node, view.Name, liveCluster.Key), Effect.Interrupts)],
             WarningDetails = [.. plan.WarningDetails, .. rebootPlan.WarningDetails],

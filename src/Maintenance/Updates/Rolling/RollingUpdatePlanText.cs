@@ -59,11 +59,11 @@ internal static class RollingUpdatePlanText
             )
         );
         var verb = update.AuditIds.Count == 0 ? "Update" : "Resume the update of";
+        var headline = $"{verb} {Plural.Format(remaining.Count, "node")} of {cluster.Key}, one at a time";
         return new()
         {
-            Summary =
-                $"{verb} {Plural.Format(remaining.Count, "node")} of {cluster.Key}, one at a time: "
-                + $"{string.Join(", ", remaining.Select(n => n.Node.Name))}.",
+            Summary = $"{headline}: {string.Join(", ", remaining.Select(n => n.Node.Name))}.",
+            Headline = headline,
             Changes =
             [
                 .. nodes.SelectMany(n => GetChanges(n, update.Choices)),

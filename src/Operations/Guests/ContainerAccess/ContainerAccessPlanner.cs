@@ -67,10 +67,11 @@ internal sealed class ContainerAccessPlanner(NodeShellService shells, ContainerA
         }
 
         var value = guest.Config.Settings[slot];
+        var headline = $"Remove {resource.Path} from {guest.Name}";
         var plan = new Plan
         {
-            Summary =
-                $"Remove {resource.Path} from {guest.Name}.{(resource.IsFolder ? " Its files stay on the node." : "")}",
+            Summary = resource.IsFolder ? $"{headline}. Its files stay on the node." : $"{headline}.",
+            Headline = headline,
             Changes = [new(slot, resource.Describe(), "removed")],
             WarningDetails = [$"Programs in the container lose access to {resource.Path}.", .. guest.WarnOfNextStart()],
             Undo = $"add it again ({value})",
@@ -86,6 +87,7 @@ internal sealed class ContainerAccessPlanner(NodeShellService shells, ContainerA
         var change = new DeviceChange(slot, new Dictionary<string, string> { ["delete"] = slot }, plan)
         {
             Undo = isRestorable ? UndoCall.Create("add_device", guest.Handle, resource.ToArguments()) : null,
+            Previous = resource.Describe(),
         };
         return await RouteAsync(guest, change, cancellationToken);
     }

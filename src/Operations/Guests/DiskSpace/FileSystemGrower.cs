@@ -66,9 +66,11 @@ internal sealed class FileSystemGrower(
                 $"about {Sizes.Format(before + steps.AddedBytes)}"
             )
         );
+        var headline = $"Add {Sizes.Format(steps.AddedBytes)} to {path} of {handle.DisplayName}";
         var plan = new Plan
         {
-            Summary = $"Add {Sizes.Format(steps.AddedBytes)} to {path} of {handle.DisplayName}. The VM keeps running.",
+            Summary = $"{headline}. The VM keeps running.",
+            Headline = headline,
             Changes = changes,
             WarningDetails =
             [

@@ -62,10 +62,11 @@ internal sealed class ReclaimTools(
             };
         }
 
+        var headline = $"Trim {Plural.Format(guests.Count, "guest")} on {view.Id}, one at a time";
         var plan = new Plan
         {
-            Summary =
-                $"Trim {Plural.Format(guests.Count, "guest")} on {view.Id}, one at a time. Running guests keep running.",
+            Summary = $"{headline}. Running guests keep running.",
+            Headline = headline,
             Changes = [.. guests.Select(guest => new Change(guest.DisplayName, null, "trimmed"))],
             // A trim changes no file, so a schedule stays valid when guests come and go.
             Touches =

@@ -63,6 +63,7 @@ internal static class CdDriveChanges
         }
 
         var name = GetFileName(iso.Value);
+        var previous = drive is null ? null : Describe(drive);
         List<PlanWarning> warnings = drive is null ? [.. guest.WarnOfNextStart()] : [];
         if (BootOrder.StartsBeforeDisks(guest.Config, slot))
         {
@@ -82,7 +83,7 @@ internal static class CdDriveChanges
                 Summary = drive is null
                     ? $"Add the CD drive {slot} with {name} to {guest.Name}."
                     : $"Insert {name} into {slot} of {guest.Name}.",
-                Changes = [new($"CD drive ({slot})", drive is null ? null : Describe(drive), name)],
+                Changes = [new($"CD drive ({slot})", previous, name)],
                 WarningDetails = warnings,
                 Undo = drive?.Storage is null ? "eject the image" : $"insert {Describe(drive)} again",
                 Binds = [$"{slot}: {guest.Config[slot]}"],
@@ -93,6 +94,7 @@ internal static class CdDriveChanges
             Undo = drive is null
                 ? UndoCall.Create("remove_device", guest.Handle, new() { ["device"] = slot })
                 : CreateUndo(guest, drive),
+            Previous = previous,
         };
     }
 
@@ -127,6 +129,7 @@ internal static class CdDriveChanges
         )
         {
             Undo = loaded.Count == 1 ? CreateUndo(guest, loaded[0]) : null,
+            Previous = Describe(loaded[0]),
         };
     }
 

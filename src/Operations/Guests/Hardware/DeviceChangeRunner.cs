@@ -81,7 +81,7 @@ internal sealed class DeviceChangeRunner(
         );
         return new(change.Device, pending?.Contains(change.Device, StringComparer.Ordinal))
         {
-            Previous = change.Previous ?? change.Plan.Changes[0].Before,
+            Previous = change.Previous,
             Undo = change.Undo,
         };
     }

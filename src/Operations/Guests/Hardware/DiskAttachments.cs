@@ -51,14 +51,16 @@ internal static class DiskAttachments
             warnings.Add($"Proxmox does not keep the options of an unused disk: {list}.");
         }
 
+        var action = $"Detach {slot} from {guest.Name}";
         return new(
             slot,
             new Dictionary<string, string> { ["delete"] = slot },
             new()
             {
                 Summary = isKept
-                    ? $"Detach {slot} from {guest.Name}, and keep its data as an unused disk."
-                    : $"Detach {slot} from {guest.Name}. Its data stays where it is.",
+                    ? $"{action}, and keep its data as an unused disk."
+                    : $"{action}. Its data stays where it is.",
+                Headline = isKept ? null : action,
                 Changes = [new(slot, Describe(disk), isKept ? "unused disk" : "detached")],
                 WarningDetails = warnings,
                 Undo = isKept
@@ -66,7 +68,10 @@ internal static class DiskAttachments
                     : $"add it again{(guest.IsUnprivileged ? "" : " as root@pam")}: {slot}: {guest.Config[slot]}",
                 Binds = [$"{slot}: {guest.Config[slot]}"],
             }
-        );
+        )
+        {
+            Previous = Describe(disk),
+        };
     }
 
     /// <exception cref="WrongStateException">The unused disk does not exist, or the slot or path does not fit.</exception>
@@ -130,6 +135,7 @@ internal static class DiskAttachments
         )
         {
             Undo = UndoCall.Create("detach_disk", guest.Handle, new() { ["disk"] = slot }),
+            Previous = unused,
         };
     }
 

@@ -10,7 +10,7 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
 {
     private const int TenMinutes = 600;
 
-    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes, Outline = nameof(OutlineUpdateDisk))]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes, StepUndo = DiskOptionChanges.UndoText)]
     [Description("Changes the options of a VM's disk or a container's mount point. Omitted options stay as they are.")]
     [Examples(
         "enable discard on scsi0 of {guest}",
@@ -100,6 +100,4 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
         var change = DiskAttachments.Attach(edited, disk, device, mountPath, backup);
         return new(change.Plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
-
-    private static StepOutline OutlineUpdateDisk() => new() { Undo = DiskOptionChanges.UndoText };
 }

@@ -14,6 +14,7 @@ public enum FirmwareType
 /// <summary>The tool that changes a VM's firmware and TPM.</summary>
 internal sealed class FirmwareTools(DeviceChangeRunner runner)
 {
+    private const string Attached = "attached";
     private const int TenMinutes = 600;
 
     [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
@@ -73,10 +74,12 @@ internal sealed class FirmwareTools(DeviceChangeRunner runner)
         List<Change> changes = [];
         List<PlanWarning> warnings = [];
         List<string> undo = [];
+        string? previous = null;
         if (firmware is { } wanted && wanted != current)
         {
             settings["bios"] = wanted is FirmwareType.Uefi ? "ovmf" : "seabios";
-            changes.Add(new("Firmware", Describe(current), Describe(wanted)));
+            previous = Describe(current);
+            changes.Add(new("Firmware", previous, Describe(wanted)));
             warnings.Add(
                 $"A system that was installed with {Describe(current)} usually does not boot with {Describe(wanted)}."
             );
@@ -120,9 +123,11 @@ internal sealed class FirmwareTools(DeviceChangeRunner runner)
         else if (tpm is false && hasTpm)
         {
             guest.RequireUnprotected("detach the TPM");
+            // The report is about the first device that changes.
+            previous = settings.Count == 0 ? Attached : previous;
             // Without Proxmox's force option, which would destroy the keys.
             settings["delete"] = DiskAttachments.TpmState;
-            changes.Add(new("TPM", "attached", "unused disk"));
+            changes.Add(new("TPM", Attached, "unused disk"));
             warnings.Add(DiskAttachments.TpmWarning);
             undo.Add($"attach the unused disk as {DiskAttachments.TpmState}");
         }
@@ -144,7 +149,10 @@ internal sealed class FirmwareTools(DeviceChangeRunner runner)
                 Binds = [.. settings.Select(setting => $"{setting.Key}: {setting.Value}")],
                 BindsOnlyState = true,
             }
-        );
+        )
+        {
+            Previous = previous,
+        };
     }
 
     private static string Describe(FirmwareType firmware) => firmware is FirmwareType.Uefi ? "UEFI" : "BIOS";

@@ -17,7 +17,7 @@ internal sealed class MoveDiskTools(
 {
     private const int SixHours = 21_600;
 
-    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours, Outline = nameof(OutlineMoveDisk))]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours, StepUndo = "move the disk back")]
     [Description(
         "Moves a guest's disk to another storage of its node. A VM keeps running; a container must be stopped. "
             + "The source stays as an unused disk unless delete_source is set."
@@ -103,8 +103,6 @@ internal sealed class MoveDiskTools(
         };
         return new(plan, (run, cancellationToken) => MoveAsync(edited, request, run, cancellationToken));
     }
-
-    private static StepOutline OutlineMoveDisk() => new() { Undo = "move the disk back" };
 
     private async Task<TaskReport> MoveAsync(
         EditedGuest guest,

@@ -139,13 +139,14 @@ internal static partial class PassthroughChanges
 
         var value = config.Settings[device];
         var mapping = PropertyString.Parse(value, "host")["mapping"];
+        var previous = drive is null ? mapping ?? value : CdDriveChanges.Describe(drive);
         return new(
             device,
             new Dictionary<string, string> { ["delete"] = device },
             new()
             {
                 Summary = $"Remove {device} from {guest.Name}.",
-                Changes = [new(device, drive is null ? mapping ?? value : CdDriveChanges.Describe(drive), "removed")],
+                Changes = [new(device, previous, "removed")],
                 WarningDetails =
                 [
                     .. warnings,
@@ -155,7 +156,10 @@ internal static partial class PassthroughChanges
                 Binds = [$"{device}: {value}"],
                 BindsOnlyState = true,
             }
-        );
+        )
+        {
+            Previous = previous,
+        };
     }
 
     /// <exception cref="WrongStateException">The request does not fit the guest.</exception>

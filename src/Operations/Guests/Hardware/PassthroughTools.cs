@@ -51,12 +51,7 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
         return new(plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
-    [Tool(
-        Tier.Red,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = TenMinutes,
-        Outline = nameof(OutlineRemoveDevice)
-    )]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TenMinutes, StepUndo = "add the device again")]
     [Description("Removes a passed-through device, a bind mount or a CD drive from a guest. A folder keeps its files.")]
     [Examples(
         "remove the USB device from {guest}",
@@ -88,12 +83,7 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
         return new(plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
-    [Tool(
-        Tier.Red,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = TenMinutes,
-        Outline = nameof(OutlineSetContainerFeatures)
-    )]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TenMinutes, StepUndo = FeatureChanges.UndoText)]
     [Description(
         "Turns a container's features on or off; omitted ones stay as they are. Docker needs nesting and keyctl. "
             + "If root must allow or make the change, the refusal gives the command."
@@ -141,10 +131,6 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
             },
             _ => new() { Undo = "remove the device" },
         };
-
-    private static StepOutline OutlineRemoveDevice() => new() { Undo = "add the device again" };
-
-    private static StepOutline OutlineSetContainerFeatures() => new() { Undo = FeatureChanges.UndoText };
 
     private Task<DeviceChange> AddAsync(
         EditedGuest guest,

@@ -60,9 +60,11 @@ internal sealed class PendingChangeTools(DeviceChangeRunner runner)
         }
 
         var addsDisk = rows.Exists(row => row.Value is null && edited.Volumes.Any(v => v.IsDisk && v.Slot == row.Key));
+        var headline = $"Revert the pending changes of {edited.Name}";
         var plan = new Plan
         {
-            Summary = $"Revert the pending changes of {edited.Name}: {PlanText.FormatList(keys)}.",
+            Summary = $"{headline}: {PlanText.FormatList(keys)}.",
+            Headline = headline,
             Changes =
             [
                 .. rows.Select(row => new Change(

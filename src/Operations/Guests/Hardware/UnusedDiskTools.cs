@@ -19,7 +19,7 @@ internal sealed class UnusedDiskTools(DeviceChangeRunner runner, DependencyMapRe
         UserOnly = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
-        Outline = nameof(Outline)
+        NeedsPlan = true
     )]
     [Description("Deletes an unused disk of a guest with its data. Only a signed-in user can request it.")]
     [Examples(
@@ -79,8 +79,6 @@ internal sealed class UnusedDiskTools(DeviceChangeRunner runner, DependencyMapRe
     }
 
     // The approver must see which volume is in the slot.
-    private static StepOutline Outline() => new() { NeedsPlan = true };
-
     /// <summary>The request has the digest of the planned configuration, so Proxmox refuses it if the slot has changed.</summary>
     private async Task<DeletedDisk> DeleteAsync(
         EditedGuest guest,

@@ -105,7 +105,7 @@ internal sealed class MigrateAndCloneTools(
         return new(plan, (run, cancellationToken) => MigrateAsync(migration, run, cancellationToken));
     }
 
-    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours, Outline = nameof(OutlineCloneGuest))]
+    [Tool(Tier.Red, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours, StepUndo = GuestCloner.UndoText)]
     [Description(
         "Clones a guest under a new VMID and name. Does not start the copy. "
             + "A template gets a linked clone unless full is set."
@@ -182,8 +182,6 @@ internal sealed class MigrateAndCloneTools(
         var report = await migrator.MigrateAsync(migration, run, cancellationToken);
         return UndoableTaskReport.From(report, CreateUndo(migration));
     }
-
-    private static StepOutline OutlineCloneGuest() => new() { Undo = GuestCloner.UndoText };
 }
 
 /// <summary>The VMID of the clone and the result of the task.</summary>

@@ -44,12 +44,11 @@ internal sealed class SnapshotDeletionPolicy
     public static Plan AddToPlan(Plan plan, IEnumerable<PreparedMigration> migrations)
     {
         var deletions = migrations.SelectMany(m => m.Deletions).DistinctBy(d => d.Binding).ToList();
+        var sentence = $"Delete {Plural.Format(deletions.Count, "restore point")} that would block migration.";
         return deletions.Count == 0
             ? plan
-            : plan with
+            : plan.Append(sentence) with
             {
-                Summary =
-                    $"{plan.Summary} Delete {Plural.Format(deletions.Count, "restore point")} that would block migration.",
                 Changes = [.. deletions.Select(ToChange), .. plan.Changes],
                 WarningDetails = [.. plan.WarningDetails, .. WarnOfLostRollbacks(deletions)],
                 Binds = [.. plan.Binds, .. deletions.Select(d => d.Binding)],

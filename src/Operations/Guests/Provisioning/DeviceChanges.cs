@@ -13,7 +13,7 @@ internal sealed record DeviceChange(string Device, IReadOnlyDictionary<string, s
     /// <summary>Null if no tool call restores the previous state exactly.</summary>
     public UndoCall? Undo { get; init; }
 
-    /// <summary>The previous values as text. Null uses the plan's first change.</summary>
+    /// <summary>The previous values as text. Null for a new device.</summary>
     public string? Previous { get; init; }
 
     /// <summary>Null if the API makes the change.</summary>
@@ -56,12 +56,14 @@ internal static partial class DeviceChanges
             && !await NewDisks.SupportsSnapshotsAsync(handle.Client, handle.Type, storage, cancellationToken);
         var value = $"{storage.Name}:{size}{options},backup={(request.Backup ? "1" : "0")}";
         var description = $"{size} GiB on {storage.Name}{(isVm ? "" : $", mounted at {request.MountPath}")}";
+        var headline = $"Add a disk to {handle.DisplayName}";
         return new(
             slot,
             new Dictionary<string, string>(StringComparer.Ordinal) { [slot] = value },
             new()
             {
-                Summary = $"Add a disk to {handle.DisplayName}: {description}.",
+                Summary = $"{headline}: {description}.",
+                Headline = headline,
                 Changes = [new(slot, null, request.Backup ? description : $"{description}, not in backups")],
                 WarningDetails =
                 [
@@ -140,9 +142,11 @@ internal static partial class DeviceChanges
         }
 
         var after = Describe(state);
+        var headline = $"Add the network interface {device} to {handle.DisplayName}";
         var plan = new Plan
         {
-            Summary = $"Add the network interface {device} to {handle.DisplayName}: {after}.",
+            Summary = $"{headline}: {after}.",
+            Headline = headline,
             Changes = [new(device, null, after), .. bootChanges],
             WarningDetails = warnings,
             Undo = $"remove {device}",
@@ -165,6 +169,7 @@ internal static partial class DeviceChanges
             plan with
             {
                 Summary = $"Change {device} of {handle.Guest.DisplayName} to {after}.",
+                Headline = null,
                 Changes = [new(device, current, after)],
                 WarningDetails = ["Connections through this interface may be interrupted.", .. warnings],
                 Undo = undo is null ? $"set {device} back to {before} in Proxmox" : $"change it back to {current}",
@@ -177,6 +182,7 @@ internal static partial class DeviceChanges
         )
         {
             Undo = undo,
+            Previous = current,
         };
 
         string Describe(InterfaceState described) =>
@@ -193,6 +199,7 @@ internal static partial class DeviceChanges
         var bootIndex = BootOrder.Read(config)?.IndexOf(device) ?? -1;
         int? bootPosition = bootIndex < 0 ? null : bootIndex + 1;
         var undo = CreateUndo(handle, device, added, new(before, config[ipKey]), isRemoved: true, bootPosition);
+        var current = NetworkSettings.Describe(before, config[ipKey]);
         return new(
             device,
             new Dictionary<string, string>(StringComparer.Ordinal)
@@ -202,7 +209,7 @@ internal static partial class DeviceChanges
             new()
             {
                 Summary = $"Remove the network interface {device} from {handle.DisplayName}.",
-                Changes = [new(device, NetworkSettings.Describe(before, config[ipKey]), null)],
+                Changes = [new(device, current, null)],
                 WarningDetails =
                 [
                     config.Networks.Count == 1
@@ -221,6 +228,7 @@ internal static partial class DeviceChanges
         )
         {
             Undo = undo,
+            Previous = current,
         };
     }
 

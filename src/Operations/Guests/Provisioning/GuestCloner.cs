@@ -206,14 +206,15 @@ internal static class GuestCloner
         var copied = GuestVolume.From(config).Where(volume => isFullClone && volume.IsDisk);
         var space = NodeStorages.DescribeSpace(handle.Cluster, handle.Guest.Node, copied, targetStorage?.Name);
         var vmid = await GuestIds.ChooseAsync(handle.Cluster, handle.Client, newVmid?.Value, cancellationToken);
+        var label = $"{name} ({vmid.ToString(CultureInfo.InvariantCulture)})";
         var plan = new Plan
         {
             Summary =
                 $"Create a {(isFullClone ? "full" : "linked")} clone of {handle.DisplayName} as "
-                + $"{name} ({vmid.ToString(CultureInfo.InvariantCulture)}) on {targetNode?.Value ?? handle.Guest.Node}.",
+                + $"{label} on {targetNode?.Value ?? handle.Guest.Node}.",
             Changes =
             [
-                new($"{name} ({vmid.ToString(CultureInfo.InvariantCulture)})", null, "stopped"),
+                new(label, null, options.Starts ? "running" : "stopped"),
                 .. targetStorage is null ? [] : (Change[])[new("Storage", null, targetStorage.Name)],
                 .. copy.Changes,
             ],

@@ -15,7 +15,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
     private const int TenMinutes = 600;
     private const string UpdateUndo = "restore the previous values";
 
-    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes, Outline = nameof(OutlineUpdateGuest))]
+    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes, StepUndo = UpdateUndo)]
     [Description(
         "Changes a guest's settings; omitted ones stay as they are. "
             + "Changes that a running guest cannot apply are listed as pending until its next start."
@@ -57,7 +57,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
         [Description("start at boot")] bool? onboot = null,
         [Description("VMs only"), Range(1, 4)] int? sockets = null,
         [Description("containers only"), Range(0, 8_388_608)] int? swapMib = null,
-        [Description("settings to reset to their default"), MaxLength(18)] IReadOnlyList<GuestSetting>? unset = null,
+        [Description("settings to reset to their default"), MaxLength(18)] GuestSetting[]? unset = null,
         [Description("VMs only, e.g. x86-64-v2-AES or host"), ExampleValues("host"), Length(1, 64)]
             string? cpuType = null,
         [Description("VMs only, e.g. l26 or win11"), ExampleValues("l26", "win11"), Length(3, 7)] string? osType = null,
@@ -161,9 +161,11 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
             .. await edited.CheckEditAsync(settings.NewValues, cancellationToken),
             .. GuestMemory.WarnOfExcess(handle.Cluster.Current.Node(edited.Node), handle.Guest.Type, memoryMib),
         ];
+        var headline = $"Change the settings of {handle.DisplayName}";
         var plan = new Plan
         {
-            Summary = $"Change the settings of {handle.DisplayName}: {settings.Summary}.",
+            Summary = $"{headline}: {settings.Summary}.",
+            Headline = headline,
             Changes = changes,
             WarningDetails =
                 edited.IsRunning && edited.IsVm && settings.MayNeedRestart
@@ -217,8 +219,6 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
 
         return new(plan, (run, cancellationToken) => resizer.GrowAsync(handle, disk, addGib, run, cancellationToken));
     }
-
-    private static StepOutline OutlineUpdateGuest() => new() { Undo = UpdateUndo };
 
     private async Task<UpdateReport> UpdateAsync(
         GuestHandle handle,

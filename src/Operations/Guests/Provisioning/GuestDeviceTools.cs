@@ -13,7 +13,12 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFi
 {
     private const int TenMinutes = 600;
 
-    [Tool(Tier.Red, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes, Outline = nameof(OutlineAddDisk))]
+    [Tool(
+        Tier.Red,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = TenMinutes,
+        StepUndo = "detach the disk, and remove it in Proxmox"
+    )]
     [Description("Adds an empty disk to a virtual machine, or a mount point to a container.")]
     [Examples(
         "add a new {number} GB disk to {guest}",
@@ -119,7 +124,7 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFi
         Tier.Red,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
-        Outline = nameof(OutlineRemoveNetworkInterface)
+        StepUndo = "add the interface again"
     )]
     [Description("Removes a network interface from a guest.")]
     [Examples(
@@ -146,14 +151,10 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFi
         return new(change.Plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
-    private static StepOutline OutlineAddDisk() => new() { Undo = "detach the disk, and remove it in Proxmox" };
-
     private static StepOutline OutlineSetNetworkInterface(string? device) =>
         device is null
             ? new() { Undo = "remove the interface" }
             : new() { Effect = Effect.Interrupts, Undo = "restore the previous settings" };
-
-    private static StepOutline OutlineRemoveNetworkInterface() => new() { Undo = "add the interface again" };
 }
 
 /// <summary>The device's configuration key, and whether the change waits for the next start (null if unknown).</summary>

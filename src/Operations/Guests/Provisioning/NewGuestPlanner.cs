@@ -87,13 +87,15 @@ internal static class NewGuestPlanner
         var vmid = await GuestIds.ChooseAsync(cluster, client, spec.NewVmid?.Value, cancellationToken);
         var label = ResourceRef.FormatGuest(name, vmid);
         var link = network.ApplyLink("") + NetworkSettings.Firewall;
+        var headline =
+            $"Create {(isVm ? "VM" : "container")} {label} on {node} from {Path.GetFileName(source.Volume.Value)}";
         var plan = new Plan
         {
             Summary =
-                $"Create {(isVm ? "VM" : "container")} {label} on {node} from {Path.GetFileName(source.Volume.Value)}: "
-                + $"{Plural.Format(size.Cores, "core")}, {FormatMemory(size.MemoryMib)} of memory, "
+                $"{headline}: {Plural.Format(size.Cores, "core")}, {FormatMemory(size.MemoryMib)} of memory, "
                 + $"{PlanText.FormatNumber(size.DiskGib)} GiB of disk space on {storage.Name}, bridge {network.Bridge}."
                 + (spec.Start ? " Then start it." : ""),
+            Headline = headline,
             Changes =
             [
                 new(label, null, spec.Start ? "running" : "stopped"),

@@ -105,16 +105,11 @@ internal sealed class VmTemplateTools(
         // The new values are checked even where they equal the template's.
         var guest = new GuestNeeds(IsVm: true, config.Settings).Without(changes.Keys);
         var editWarnings = SettingConflicts.Check(guest, changes);
-        var plan = clone.Plan with
+        var plan = (start ? clone.Plan.Append("Then start it.") : clone.Plan) with
         {
-            Summary = start ? $"{clone.Plan.Summary} Then start it." : clone.Plan.Summary,
             Changes =
             [
-                clone.Plan.Changes[0] with
-                {
-                    After = start ? "running" : "stopped",
-                },
-                .. clone.Plan.Changes.Skip(1),
+                .. clone.Plan.Changes,
                 .. Describe(config, overrides).Where(change => change.Before != change.After),
                 .. DescribeDisk(config, diskGib),
                 .. login.Describe(),

@@ -22,6 +22,9 @@ internal sealed class SnapshotTools(
 {
     private const int Hour = 3600;
 
+    public static PlanWarning DeletionWarning { get; } =
+        PlanWarning.DataLoss("A deleted snapshot cannot be recovered.");
+
     [
         Tool(Tier.Yellow, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Outline = nameof(OutlineCreate)),
         Description("Creates a snapshot of a guest for a later rollback.")
@@ -175,7 +178,7 @@ internal sealed class SnapshotTools(
         {
             Summary = $"Delete snapshot {name} of {handle.DisplayName}.",
             Changes = [new("Snapshots", $"{snapshots.Count}", $"{snapshots.Count - 1}")],
-            WarningDetails = OutlineDelete().Warnings,
+            WarningDetails = [DeletionWarning],
             Binds = [GetBinding(snapshot)],
             BindsOnlyState = true,
         };
@@ -187,8 +190,7 @@ internal sealed class SnapshotTools(
     private static StepOutline OutlineRollback() =>
         new() { Warnings = [PlanWarning.DataLoss("All data written to the guest's disks since then will be lost.")] };
 
-    private static StepOutline OutlineDelete() =>
-        new() { Warnings = [PlanWarning.DataLoss("A deleted snapshot cannot be recovered.")] };
+    private static StepOutline OutlineDelete() => new() { Warnings = [DeletionWarning] };
 
     private async Task<UndoableTaskReport> CreateAsync(
         GuestHandle handle,

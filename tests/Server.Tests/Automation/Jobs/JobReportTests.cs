@@ -424,6 +424,27 @@ public sealed class JobReportTests
     }
 
     [Fact]
+    public async Task The_report_of_a_cancelled_job_names_the_user()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var run = await rig.ApproveAsync(Tool, Job(MoreCores, ("wait_seconds", new { seconds = 600 }), Start));
+        while ((await rig.GetReportAsync(run)).ListSteps("state").ElementAt(1) is "pending")
+        {
+            await rig.TickAsync();
+        }
+
+        await rig.SendAsync("", path: $"/api/tools/runs/{run.GetProperty("auditId")}/cancel");
+        await rig.FinishJobAsync(run);
+
+        var report = await rig.GetReportAsync(run);
+        Assert.Equal("It was stopped because admin cancelled it.", report.GetProperty("stopReason").GetString());
+        Assert.Equal(
+            "The action did not complete: admin cancelled it.",
+            report.GetProperty("steps")[1].GetProperty("error").GetString()
+        );
+    }
+
+    [Fact]
     public async Task A_job_that_creates_a_guest_can_start_later_but_cannot_repeat()
     {
         await using var rig = await ScheduleTestSupport.StartAsync();

@@ -3,12 +3,18 @@ import { buildPlan } from '../../../tests/support/toolFixtures.ts'
 import { formatApprovalTitle, formatExpiry } from './approvalText.ts'
 
 it.each([
-  ['Force stop web (101) on pve1.', 'Force stop web (101) on pve1?'],
-  ['Update nextcloud (120): create a snapshot, then upgrade all packages.', 'Update nextcloud (120)?'],
-  ['Reboot pve1.example in 5 s. 2 guests stop.', 'Reboot pve1.example in 5 s?'],
-  [`Stop ${'web, '.repeat(30)}db.`, 'Stop VM?'],
-])('asks about "%s"', (summary, title) => {
-  expect(formatApprovalTitle({ tool: 'stop_vm', plan: buildPlan({ summary }) })).toBe(title)
+  ['Force stop web (101) on pve1.', null, 'Force stop web (101) on pve1?'],
+  [
+    'Update nextcloud (120): create a snapshot, then upgrade all packages.',
+    'Update nextcloud (120)',
+    'Update nextcloud (120)?',
+  ],
+  ['Reboot pve1.example in 5 s. 2 guests stop.', 'Reboot pve1.example in 5 s', 'Reboot pve1.example in 5 s?'],
+  ['Run daily (UTC): Stop web (101).', 'Run daily (UTC):', 'Run daily (UTC)?'],
+  ['Apply “Fix: DNS” inside web (101), as root.', null, 'Apply “Fix: DNS” inside web (101), as root?'],
+  [`Stop ${'web, '.repeat(30)}db.`, null, 'Stop VM?'],
+])('asks about "%s"', (summary, headline, title) => {
+  expect(formatApprovalTitle({ tool: 'stop_vm', plan: buildPlan({ summary, headline }) })).toBe(title)
 })
 
 it('asks with the title of a tool that has no plan', () => {

@@ -4,14 +4,13 @@ import { formatJobTitle, JOB_TOOL, parseArguments, readJob } from '../actions/jo
 
 const MAX_HEADLINE_LENGTH = 90
 
-/** The request as a question, from the first clause of its plan: "Update nextcloud (120)?" */
+/** The request as a question, from the headline of its plan: "Update nextcloud (120)?" */
 export function formatApprovalTitle({ tool, plan }: Pick<ApprovalView, 'tool' | 'plan'>): string {
   if (tool === JOB_TOOL) {
-    // The title of a job is untrusted text, whose punctuation ends no clause.
     const job = readJob(tool, parseArguments(plan.arguments))
     return `${job ? formatJobTitle(job) : formatToolName(tool)}?`
   }
-  const [headline = ''] = plan.summary.split(/[.:](?: |$)/)
+  const headline = (plan.headline ?? plan.summary).replace(/[.:]$/, '')
   const isReadable = plan.hasOwnSummary && headline !== '' && headline.length <= MAX_HEADLINE_LENGTH
   return `${isReadable ? headline : formatToolName(tool)}?`
 }

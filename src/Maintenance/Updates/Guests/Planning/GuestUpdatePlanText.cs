@@ -12,7 +12,6 @@ internal static class GuestUpdatePlanText
 
     public static string Summarize(GuestUpdateRequest request, List<GuestUpdateCandidate> planned)
     {
-        var subject = planned is [var only] ? only.Handle.DisplayName : $"{planned.Count} guests, one at a time";
         var backups = planned.Count(c => c.BackupStorage is not null);
         string?[] actions =
         [
@@ -38,8 +37,11 @@ internal static class GuestUpdatePlanText
                 _ => null,
             },
         ];
-        return $"Update {subject}: {string.Join(", ", actions.OfType<string>())}, and verify the result.";
+        return $"{GetHeadline(planned)}: {string.Join(", ", actions.OfType<string>())}, and verify the result.";
     }
+
+    public static string GetHeadline(List<GuestUpdateCandidate> planned) =>
+        planned is [var only] ? $"Update {only.Handle.DisplayName}" : $"Update {planned.Count} guests, one at a time";
 
     public static IEnumerable<Change> ListChanges(GuestUpdateRequest request, List<GuestUpdateCandidate> planned)
     {

@@ -123,6 +123,7 @@ internal sealed class GuestUpdatePlanner(
         return new()
         {
             Summary = GuestUpdatePlanText.Summarize(request, planned),
+            Headline = GuestUpdatePlanText.GetHeadline(planned),
             Changes = [.. GuestUpdatePlanText.ListChanges(request, planned)],
             Touches =
             [

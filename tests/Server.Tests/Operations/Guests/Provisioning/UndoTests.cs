@@ -25,6 +25,10 @@ public sealed class UndoTests
             $"restore the previous values ({Previous})",
             preview.GetProperty("plan").GetProperty("undo").GetString()
         );
+        Assert.Equal(
+            "Change the settings of cache (103) on pve2",
+            preview.GetProperty("plan").GetProperty("headline").GetString()
+        );
         Assert.Equal(Previous, result.GetProperty("previous").GetString());
 
         await rig.PutToProxmoxAsync(
