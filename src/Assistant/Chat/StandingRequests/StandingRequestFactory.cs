@@ -59,7 +59,8 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
         };
     }
 
-    public async Task<StandingRequest> CreateScheduledAsync(
+    /// <summary>Returns the request, and its description without the question.</summary>
+    public async Task<(StandingRequest Request, string Headline)> CreateScheduledAsync(
         string schedule,
         RequestTerms terms,
         CancellationToken cancellationToken
@@ -82,14 +83,16 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
             );
         }
 
-        return request with
+        var headline = $"Report {timing.Describe()} ({timing.Zone.Id})";
+        var scheduled = request with
         {
             Schedule = timing.Text,
             TimeZone = timing.Zone.Id,
             NextRunAt = runs[0],
             ExpiresAt = timing.IsRecurring ? request.ExpiresAt : runs[0],
-            Description = $"Report {timing.Describe()} ({timing.Zone.Id}): “{DisplayFormat.Capitalize(request.Question!)}”",
+            Description = $"{headline}: “{DisplayFormat.Capitalize(request.Question!)}”",
         };
+        return (scheduled, headline);
     }
 
     /// <summary>Compares a whole year of runs, in UTC, because daylight saving brings two of them closer once.</summary>
