@@ -18,7 +18,7 @@ internal sealed record StatusChange(DateTimeOffset At, bool IsOffline)
     public DateTimeOffset? BootedAt { get; init; }
 }
 
-internal sealed record Outage(DateTimeOffset Start, DateTimeOffset End)
+internal sealed record DowntimePeriod(DateTimeOffset Start, DateTimeOffset End)
 {
     public TimeSpan Duration => End - Start;
 }
@@ -37,7 +37,7 @@ internal static class AvailabilityCalculator
         IReadOnlyList<ObservedInterval> observed,
         IReadOnlyList<StatusChange> changes,
         TimeSpan period,
-        params IReadOnlyList<Outage> unreachable
+        params IReadOnlyList<DowntimePeriod> unreachable
     )
     {
         var powerCuts = Merge(
@@ -49,7 +49,7 @@ internal static class AvailabilityCalculator
                 End = change.BootedAt!.Value,
             }
         );
-        List<Outage> outages = [.. powerCuts];
+        List<DowntimePeriod> outages = [.. powerCuts];
         foreach (var (index, change) in changes.Index().Where(item => item.Item.IsOffline))
         {
             var next = changes.ElementAtOrDefault(index + 1)?.At ?? DateTimeOffset.MaxValue;
@@ -73,7 +73,7 @@ internal static class AvailabilityCalculator
     }
 
     /// <summary>Returns the times offline within a period. The changes are ordered from oldest to newest.</summary>
-    public static List<Outage> ListOutages(
+    public static List<DowntimePeriod> ListOutages(
         IReadOnlyList<StatusChange> changes,
         DateTimeOffset from,
         DateTimeOffset to
@@ -98,9 +98,9 @@ internal static class AvailabilityCalculator
         new(name, up + down > 0 ? up / (up + down) : null, Math.Min(1, measured));
 
     /// <summary>Joins the outages that overlap, and drops those without a duration.</summary>
-    private static List<Outage> Merge(IEnumerable<Outage> outages)
+    private static List<DowntimePeriod> Merge(IEnumerable<DowntimePeriod> outages)
     {
-        List<Outage> merged = [];
+        List<DowntimePeriod> merged = [];
         foreach (var outage in outages.Where(outage => outage.End > outage.Start).OrderBy(outage => outage.Start))
         {
             if (merged.Count == 0 || outage.Start > merged[^1].End)
@@ -116,9 +116,9 @@ internal static class AvailabilityCalculator
         return merged;
     }
 
-    private static Outage Clip(Outage outage, DateTimeOffset from, DateTimeOffset to) =>
+    private static DowntimePeriod Clip(DowntimePeriod outage, DateTimeOffset from, DateTimeOffset to) =>
         new(outage.Start > from ? outage.Start : from, outage.End < to ? outage.End : to);
 
-    private static double GetOverlapSeconds(ObservedInterval interval, List<Outage> outages) =>
+    private static double GetOverlapSeconds(ObservedInterval interval, List<DowntimePeriod> outages) =>
         outages.Sum(outage => Math.Max(0, Clip(outage, interval.Start, interval.End).Duration.TotalSeconds));
 }

@@ -27,7 +27,7 @@ internal sealed class AvailabilityReader(
 
     public async Task<IReadOnlyList<WeeklyAvailability>> ReadNodesAsync(
         LiveCluster cluster,
-        IReadOnlyList<Outage> unreachable,
+        IReadOnlyList<DowntimePeriod> unreachable,
         DateTimeOffset from,
         DateTimeOffset to,
         CancellationToken cancellationToken
@@ -104,7 +104,7 @@ internal sealed class AvailabilityReader(
     }
 
     /// <summary>Returns when the cluster was unreachable, for example during a power cut.</summary>
-    public async Task<List<Outage>> ListUnreachableTimesAsync(
+    public async Task<List<DowntimePeriod>> ListUnreachableTimesAsync(
         string cluster,
         DateTimeOffset from,
         DateTimeOffset to,

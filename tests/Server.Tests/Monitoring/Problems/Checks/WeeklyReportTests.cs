@@ -93,7 +93,7 @@ public sealed class WeeklyReportTests
     {
         ObservedInterval[] observed = [new(From, From.AddHours(1), true), new(From.AddHours(3), From.AddHours(5), true)];
         StatusChange[] changes = [new(From.AddHours(3.1), false) { BootedAt = From.AddHours(bootHour) }];
-        var unreachable = new Outage(From.AddHours(1), From.AddHours(3.1));
+        var unreachable = new DowntimePeriod(From.AddHours(1), From.AddHours(3.1));
 
         var node = AvailabilityCalculator.ForNode("a", observed, changes, TimeSpan.FromHours(5), unreachable);
 
