@@ -75,10 +75,11 @@ internal sealed class ServiceCheckEditTools(
         var target = settings.Port is { } number
             ? $"port {PlanText.FormatNumber(number)} of {settings.Target}"
             : settings.Target;
+        var headline = $"Add the service check “{settings.Name}” to {handle.Guest.DisplayName}";
         var plan = new Plan
         {
-            Summary =
-                $"Add the service check “{settings.Name}” to {handle.Guest.DisplayName}. It tests {target} every minute.",
+            Summary = $"{headline}. It tests {target} every minute.",
+            Headline = headline,
             WarningDetails = address is null
                 ? []
                 : [PlanWarning.Note("The check keeps this address. If it comes from DHCP, reserve it for the guest.")],
