@@ -113,12 +113,12 @@ internal sealed class ApprovalTable(SqliteConnection connection)
 
     public void MarkWithdrawn(string id, bool isReplaced) =>
         connection.Execute(
-            $"""
+            """
             UPDATE approvals SET plan = json_set(
-                plan, '$.{StoredPlan.WithdrawnField}', json('true'), '$.{StoredPlan.ReplacedField}', json(@replaced))
+                plan, '$.' || @WithdrawnField, json('true'), '$.' || @ReplacedField, json(@replaced))
             WHERE id = @id
             """,
-            new { id, replaced = isReplaced ? "true" : "false" }
+            new { id, StoredPlan.WithdrawnField, StoredPlan.ReplacedField, replaced = isReplaced ? "true" : "false" }
         );
 
     public void Extend(string id, DateTimeOffset until) =>
