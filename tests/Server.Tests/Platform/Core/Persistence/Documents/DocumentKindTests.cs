@@ -8,7 +8,10 @@ namespace Jarvis.Server.Tests.Platform.Core;
 public sealed class DocumentKindTests : IDisposable
 {
     /// <summary>The kinds that name a cluster and are not deleted with it, with the reason.</summary>
-    private static readonly Dictionary<string, string> KeptKinds = [];
+    private static readonly Dictionary<string, string> KeptKinds = new()
+    {
+        ["ups"] = "A UPS is still monitored without its cluster. UpsReferences detaches it.",
+    };
 
     private readonly TestFolder _folder = new();
 
