@@ -12,7 +12,12 @@ internal static class ModelConnection
 
     public static ConnectionKind<ModelSettings> Kind { get; } =
         new(
-            new("model", ModelSettingsJson.Default.ModelSettings) { Id = model => GetId(model.Name), Validate = Validate },
+            new("model", ModelSettingsJson.Default.ModelSettings)
+            {
+                Id = model => GetId(model.Name),
+                Validate = Validate,
+                LinkedFields = ["address", "hideNames", "allowBackground"],
+            },
             "Settings → Models"
         )
         {

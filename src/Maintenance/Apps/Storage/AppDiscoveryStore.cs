@@ -27,6 +27,7 @@ internal sealed class AppDiscoveryStore(
         Id = stored => stored.Cluster,
         Validate = stored => stored.Settings.Validate(),
         IsEditable = true,
+        LinkedFields = ["settings.selector", "settings.logsForViewers"],
         Cluster = stored => stored.Cluster,
         ClusterLabel = "App discovery settings and discovered apps",
         IsDeletedOnAdd = true,

@@ -25,6 +25,7 @@ public sealed record OidcSettings
         new("oidc-provider", OidcJson.Default.OidcSettings)
         {
             Validate = settings => settings.GetError() is { } error ? ApiError.BadRequest("OIDC_SETTINGS", error) : null,
+            LinkedFields = ["enabled", "issuer", "clientId", "groupsClaim", "mappings"],
         },
         "Settings → Single sign-on"
     )

@@ -132,7 +132,9 @@ internal static class DocumentEditing
 
         // Two changes that are each valid can be invalid together.
         var merged = documents.TryParse(json);
-        return merged is null || Validate(documents, merged, row) is not null
+        return merged is null
+            || Validate(documents, merged, row) is not null
+            || (DiffersInLinkedFields(documents, merged, edited.Value) && DiffersInLinkedFields(documents, merged, current!))
             ? EditConflict.Changed(Compare(documents, loaded, current!), currentVersion)
             : new Versioned<T>(merged, currentVersion);
     }
@@ -172,6 +174,12 @@ internal static class DocumentEditing
             ? new(StatusCodes.Status413PayloadTooLarge, "TOO_LARGE", "These settings are too large. Remove some entries.")
             : null;
     }
+
+    private static bool DiffersInLinkedFields<T>(Documents<T> documents, T first, T second)
+        where T : class =>
+        Compare(documents, first, second)
+            .Select(path => $"{path.Replace('[', '.')}.")
+            .Any(path => documents.Kind.LinkedFields.Any(linked => path.StartsWith($"{linked}.", StringComparison.Ordinal)));
 
     private static List<string> Compare<T>(Documents<T> documents, T first, T second)
         where T : class => JsonMerge.Compare(documents.ToJson(first), documents.ToJson(second));

@@ -20,6 +20,12 @@ internal sealed record DocumentKind<T>(string Name, JsonTypeInfo<T> Json)
     /// <summary>Whether users edit it in a form. Earlier versions are then kept, so that a stale form can be merged.</summary>
     public bool IsEditable { get; init; }
 
+    /// <summary>
+    /// The JSON paths of the fields that grant something only in combination, such as a consent and its recipient. A merge
+    /// takes all of them from one side, or is refused.
+    /// </summary>
+    public IReadOnlyList<string> LinkedFields { get; init; } = [];
+
     /// <summary>False for large or numerous documents, and for those that a command writes while the server runs.</summary>
     public bool IsCached { get; init; } = true;
 

@@ -1,3 +1,4 @@
+using System.Net;
 using Jarvis.Server.Tests.Compatibility;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
@@ -29,6 +30,30 @@ public sealed class StaleModelFormTests
 
         var model = saved["models"]![0]!;
         Assert.Equal((20_000, true, true), ((int)model["contextTokens"]!, (bool)model["hideNames"]!, (bool)model["hasKey"]!));
+    }
+
+    [Fact]
+    public async Task Names_are_not_revealed_to_an_address_that_was_entered_meanwhile()
+    {
+        await using var first = await FakeLlm.StartAsync();
+        await using var second = await FakeLlm.StartAsync();
+        await using var server = await TestServer.StartAsync();
+        var admin = new JsonClient(server.Http, (await server.SignInAsync()).Access);
+        var form = new
+        {
+            kind = "openAi",
+            name = "Qwen",
+            address = $"{new Uri(first.Address, "/v1")}",
+            model = "qwen2.5",
+            hideNames = true,
+            skipTest = true,
+        };
+        var version = (await admin.PostAsync("/api/models", form))["models"]![0]!["version"];
+
+        await admin.SaveFormAsync("/api/models/Qwen", form with { address = $"{new Uri(second.Address, "/v1")}" }, version);
+        await admin.SaveFormAsync("/api/models/Qwen", form with { hideNames = false }, version, HttpStatusCode.PreconditionFailed);
+
+        Assert.True((bool)(await admin.GetAsync("/api/models"))["models"]![0]!["hideNames"]!);
     }
 
     [Fact]

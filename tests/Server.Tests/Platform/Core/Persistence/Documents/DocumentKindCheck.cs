@@ -29,7 +29,7 @@ internal sealed class DocumentKindCheck<T>(Documents<T> registered) : DocumentKi
     where T : class
 {
     // The samples make no sense to the feature.
-    private readonly DocumentKind<T> _kind = registered.Kind with { Validate = null };
+    private readonly DocumentKind<T> _kind = registered.Kind with { Validate = null, LinkedFields = [] };
 
     public override string Name => _kind.Name;
 
@@ -44,6 +44,7 @@ internal sealed class DocumentKindCheck<T>(Documents<T> registered) : DocumentKi
         Assert.False(_kind is { Vmid: not null, Cluster: null }, "A VMID needs a cluster.");
         var sample = CreateSample(1);
         Assert.NotNull(sample);
+        Assert.All(registered.Kind.LinkedFields, path => Assert.NotNull(Follow(ToNode(CreateSample(2)), path.Split('.'))));
         Versioned<T>? edited;
         using (var host = new DocumentHost<T>(folder, _kind))
         {

@@ -229,6 +229,20 @@ public sealed class DocumentStoreTests : IDisposable
     }
 
     [Fact]
+    public async Task Linked_fields_are_merged_with_other_fields_but_not_with_each_other()
+    {
+        Restart(SampleNote.Kind with { LinkedFields = ["text", "min"] });
+        var loaded = await Notes.SaveAsync(new("a"), Cancellation);
+        await Notes.SaveAsync(new("a", "edited"), Cancellation);
+
+        var linked = await Notes.PutAsync(new("a", Min: 1), loaded.Version, Cancellation);
+        var other = await Notes.PutAsync(new("a", Max: 20), loaded.Version, Cancellation);
+
+        Assert.Equal(["text"], linked.Error!.EditConflict!.ChangedFields);
+        Assert.Equal(new("a", "edited", Max: 20), other.Value?.Value);
+    }
+
+    [Fact]
     public async Task A_stale_form_does_not_bring_back_a_deleted_document()
     {
         var loaded = await Notes.SaveAsync(new("a"), Cancellation);
