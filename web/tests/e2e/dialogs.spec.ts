@@ -205,7 +205,9 @@ test('a guest is backed up and restored under a new ID', async ({ page }) => {
   await openGuestAction(page, 'cache', 'Restore…')
   await field(page, 'ID').fill('503')
   await submitAndWait(page, 'Restore', 'Restored')
-  expect(await proxmoxRequest(lab, 'GET', '/nodes/pve2/lxc/503/config')).toMatchObject({ hostname: 'cache' })
+  expect(await proxmoxRequest(lab, 'GET', '/nodes/pve2/lxc/503/config')).toMatchObject({
+    hostname: 'cache-copy',
+  })
 })
 
 test('a template is downloaded from the create dialog, which keeps its values', async ({ page }) => {

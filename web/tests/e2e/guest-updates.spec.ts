@@ -27,7 +27,7 @@ test('verifies the update of a guest that has no service check', async ({ page }
   await page.getByRole('button', { name: 'Update guests…' }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('checkbox', { name: 'ci (104)' }).check()
-  await expect(dialog).toContainText('discards everything written to its disks since the snapshot')
+  await expect(dialog).toContainText('never rolls ci (104) back automatically, because it serves data')
   await expect(dialog).toContainText('also discards the new data of all its containers: gitea')
   await checkAccessibility(page, 'guest update dialog')
   await dialog.getByLabel('Approval passphrase').fill(passphrase)

@@ -70,7 +70,7 @@ test('a schedule starts a container with the tool for containers, and offers no 
   await signIn(page, server.url, '/c/lab/automation')
   await page.getByRole('button', { name: 'Create schedule' }).click()
   const action = page.getByLabel('Action', { exact: true })
-  await expect(action.locator('optgroup[label="Common actions"] option')).toHaveCount(10)
+  await expect(action.locator('optgroup[label="Common actions"] option')).toHaveCount(9)
   await expect(action).not.toContainText(/door|thermostat/i)
   await action.selectOption({ label: 'Start guest' })
   await page.getByLabel('Guest', { exact: true }).selectOption({ label: 'grafana (126)' })
