@@ -8,7 +8,13 @@ using Jarvis.Safety;
 namespace Jarvis.Automation.Schedules;
 
 /// <summary>Deletes the schedules of a deleted guest, and takes it out of those that also cover other guests.</summary>
-internal sealed class GuestScheduleCleanup(ScheduleStore store, TargetResolver resolver, EventLog events) : IGuestData
+internal sealed class GuestScheduleCleanup(
+    ScheduleStore store,
+    TargetResolver resolver,
+    LiveClusters clusters,
+    EventLog events,
+    TimeProvider time
+) : IGuestData
 {
     private enum Outcome
     {
@@ -45,7 +51,7 @@ internal sealed class GuestScheduleCleanup(ScheduleStore store, TargetResolver r
     {
         foreach (var (schedule, outcome) in await FindAsync(guest, cancellationToken))
         {
-            var description = ScheduleService.Describe(schedule);
+            var description = ScheduleService.Describe(WithLastName(schedule, guest).WithCurrentNames(clusters, time.GetUtcNow()));
             if (outcome is Outcome.Delete)
             {
                 await store.DeleteAsync(schedule.Id, cancellationToken);
@@ -76,6 +82,18 @@ internal sealed class GuestScheduleCleanup(ScheduleStore store, TargetResolver r
 
     private static Target GetTarget(GuestKey guest) =>
         new(guest.Cluster, Kind.Guest, guest.Vmid.ToString(CultureInfo.InvariantCulture));
+
+    /// <summary>Until the cleanup has ended, the name of a replaced guest cannot be looked up.</summary>
+    private static StoredSchedule WithLastName(StoredSchedule schedule, GuestKey guest)
+    {
+        if (guest.Name is GuestKey.UnknownName || !schedule.Selection.TryGetValue(guest.Vmid, out var storedName))
+        {
+            return schedule;
+        }
+
+        var lastName = ResourceRef.FormatGuest(guest.Name, guest.Vmid);
+        return schedule with { Targets = schedule.Targets.Replace(storedName, lastName, StringComparison.Ordinal) };
+    }
 
     private static JsonArray? FindGuestList(JsonNode arguments) =>
         (arguments["selector"]?["names"] ?? arguments["guests"]) as JsonArray;

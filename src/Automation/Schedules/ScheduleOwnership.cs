@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Jarvis.Gate.Hosting;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Auth;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
@@ -9,7 +10,13 @@ using Microsoft.Data.Sqlite;
 namespace Jarvis.Automation.Schedules;
 
 /// <summary>Ties schedules to the accounts of their creator and approver, and ends them with those accounts.</summary>
-internal sealed class ScheduleOwnership(ScheduleStore store, AccountStore accounts, EventLog events) : IAccountData
+internal sealed class ScheduleOwnership(
+    ScheduleStore store,
+    AccountStore accounts,
+    LiveClusters clusters,
+    EventLog events,
+    TimeProvider time
+) : IAccountData
 {
     /// <summary>The schedules that a deletion has stopped, until it is committed.</summary>
     private readonly ConcurrentDictionary<string, List<StoredSchedule>> _stopped = new(StringComparer.Ordinal);
@@ -90,7 +97,11 @@ internal sealed class ScheduleOwnership(ScheduleStore store, AccountStore accoun
         return Task.CompletedTask;
     }
 
-    public void ReportPause(StoredSchedule schedule, string? reason) =>
+    public void ReportPause(StoredSchedule schedule, string? reason)
+    {
+        // Single sign-on changes a role during the sign-in, before the request has a scope.
+        using var unscoped = AmbientScope.Enter(null);
+        var description = ScheduleService.Describe(schedule.WithCurrentNames(clusters, time.GetUtcNow()));
         events.TryPost(
             new()
             {
@@ -98,8 +109,9 @@ internal sealed class ScheduleOwnership(ScheduleStore store, AccountStore accoun
                 Severity = Severity.Warning,
                 Source = Source.System,
                 Cluster = schedule.Cluster.Length == 0 ? null : schedule.Cluster,
-                Summary = $"Paused the schedule {ScheduleService.Describe(schedule)}. {reason}",
+                Summary = $"Paused the schedule {description}. {reason}",
                 Correlation = schedule.Id,
             }
         );
+    }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Integrations.LanguageModels;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
@@ -14,6 +15,7 @@ namespace Jarvis.Automation.Schedules;
 internal sealed partial class ScheduleRunRecorder(
     SafetyKernel kernel,
     ScheduleStore store,
+    LiveClusters clusters,
     EventLog events,
     TimeProvider time,
     ILogger<ScheduleRunRecorder> log
@@ -161,7 +163,7 @@ internal sealed partial class ScheduleRunRecorder(
         }
 
         var run = pending.Run;
-        var subject = $"The scheduled action {ScheduleService.Describe(run.Tool, run.Targets)}";
+        var subject = $"The scheduled action {ScheduleService.Describe(run.Tool, run.GetCurrentTargets(clusters))}";
         // Events reach viewers and notification channels, so they leave out errors that can quote a command's output.
         var (type, summary) = run.Status switch
         {

@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Jarvis.Gate.Hosting;
 using Jarvis.Integrations.Clusters;
-using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
 using Jarvis.Platform.Events;
 using Jarvis.Safety;
@@ -105,7 +104,7 @@ internal sealed class ScheduleService(
                     s.Id,
                     s.Tool,
                     s.Cluster,
-                    UpdateNames(s.Targets, s.Cluster, time.GetUtcNow()),
+                    s.WithCurrentNames(clusters, time.GetUtcNow()).Targets,
                     ScheduleResources.List(s, resolver),
                     DescribeTiming(s),
                     s.TryGetTiming(),
@@ -279,7 +278,7 @@ internal sealed class ScheduleService(
                 ? [next, .. timing?.GetRunsAfter(next).Take(MaxUpcoming - 1) ?? []]
                 : [],
             Cluster = schedule.Cluster,
-            Targets = UpdateNames(schedule.Targets, schedule.Cluster, time.GetUtcNow()),
+            Targets = schedule.WithCurrentNames(clusters, time.GetUtcNow()).Targets,
             Resources = ScheduleResources.List(schedule, resolver),
             Paused = schedule.Paused,
             PausedReason = schedule.Paused ? schedule.PausedReason : null,
@@ -294,10 +293,7 @@ internal sealed class ScheduleService(
         schedule.TryGetTiming()?.Describe() ?? schedule.Schedule;
 
     private string DescribeWithCurrentNames(StoredSchedule schedule) =>
-        Describe(schedule with { Targets = UpdateNames(schedule.Targets, schedule.Cluster, time.GetUtcNow()) });
-
-    private string UpdateNames(string targets, string cluster, DateTimeOffset at) =>
-        GuestMentionFinder.UpdateNames(targets, clusters.Find(cluster), at, _ => true);
+        Describe(schedule.WithCurrentNames(clusters, time.GetUtcNow()));
 
     private ScheduleRunView ToView(ScheduleRunRow run, Caller caller)
     {
@@ -311,7 +307,7 @@ internal sealed class ScheduleService(
             run.ScheduleId,
             run.Cluster,
             run.Tool,
-            UpdateNames(run.Targets, run.Cluster, run.DueAt),
+            run.GetCurrentTargets(clusters),
             run.DueAt,
             run.FinishedAt,
             run.Status,

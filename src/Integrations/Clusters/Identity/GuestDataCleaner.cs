@@ -99,7 +99,7 @@ internal sealed class GuestDataCleaner(Lazy<IEnumerable<IGuestData>> guestData, 
         CancellationToken cancellationToken
     )
     {
-        var earlier = new GuestKey(cluster.Key, record.Vmid, earlierName ?? "guest") { IsReplaced = true };
+        var earlier = new GuestKey(cluster.Key, record.Vmid, earlierName ?? GuestKey.UnknownName) { IsReplaced = true };
         List<GuestDataItem> items = [];
         foreach (var data in guestData.Value)
         {

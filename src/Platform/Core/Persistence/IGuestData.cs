@@ -5,6 +5,8 @@ namespace Jarvis.Platform.Core;
 /// <summary>A guest whose data is described or deleted. It may no longer exist in Proxmox.</summary>
 internal sealed record GuestKey(string Cluster, int Vmid, string Name)
 {
+    public const string UnknownName = "guest";
+
     /// <summary>Whether another guest has the VMID already.</summary>
     public bool IsReplaced { get; init; }
 }
