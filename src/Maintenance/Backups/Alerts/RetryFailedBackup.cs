@@ -74,7 +74,7 @@ internal sealed partial class RetryFailedBackup : Runbook
 
         if (guest.Lock is { } lockName)
         {
-            return new RemediationPlan.Blocked($"{guest.Name} is locked ({lockName}).");
+            return new RemediationPlan.Blocked($"{guest.DisplayName} is locked ({lockName}).");
         }
 
         // A retry would slow down running backups, and the storage may be the cause of the failure.

@@ -40,12 +40,12 @@ internal abstract class RestartCrashedGuest(GuestType type) : Runbook
 
         if (guest.Lock is { } lockName)
         {
-            return new RemediationPlan.Blocked($"{guest.Name} is locked ({lockName}).");
+            return new RemediationPlan.Blocked($"{guest.DisplayName} is locked ({lockName}).");
         }
 
         if (guest.HaState is { Length: > 0 } state and not "ignored")
         {
-            return new RemediationPlan.Blocked($"{guest.Name} is managed by HA ({state}).");
+            return new RemediationPlan.Blocked($"{guest.DisplayName} is managed by HA ({state}).");
         }
 
         return new RemediationPlan.Call(

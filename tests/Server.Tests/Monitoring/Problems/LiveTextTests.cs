@@ -34,6 +34,16 @@ public sealed class LiveTextTests
     public void The_references_of_another_text_are_dropped() =>
         Assert.Null(new LiveText("Shorter.", LiveText.Create($"The disk of {Web.LiveName}").Mentions).Mentions);
 
+    [Fact]
+    public void The_guest_behind_a_device_of_a_journal_error_follows_a_rename()
+    {
+        var cause = Evidence.ForCause("dm-7 (pve/vm-100-disk-0 of web (100)) failed with code (102).");
+
+        var rendered = DeviceNameResolver.AddMentions(cause).Render(CreateResolver(Web with { Name = "shop" }, Db));
+
+        Assert.Equal("dm-7 (pve/vm-100-disk-0 of shop (100)) failed with code (102).", rendered.Value);
+    }
+
     private static GuestResolver CreateResolver(params GuestView[] guests)
     {
         var cluster = new LiveCluster(new("lab", "Lab", Paused: false, ClusterOrigin.Added), 10);

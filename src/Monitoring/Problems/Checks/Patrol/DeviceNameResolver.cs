@@ -6,6 +6,16 @@ namespace Jarvis.Monitoring.Problems;
 /// <summary>Adds to the cause of a journal error which disk or guest is behind a kernel name such as sdb or dm-7.</summary>
 internal sealed class DeviceNameResolver(ClusterReaders readers, NodeStorageProbe probe)
 {
+    /// <summary>Makes the guests of a resolved cause, as in "dm-7 (pve/vm-200-disk-0 of wiki (200))", follow a rename.</summary>
+    public static Evidence AddMentions(Evidence item) =>
+        item with
+        {
+            LiveValue = GuestMentionFinder.Find(
+                item.Value,
+                (_, name) => item.Value.Contains($" of {name})", StringComparison.Ordinal)
+            ),
+        };
+
     public async Task<ErrorExplanation> ResolveAsync(
         LiveCluster cluster,
         string node,

@@ -127,7 +127,7 @@ internal sealed class JournalPatrol(
             node,
             error.Severity is ErrorSeverity.Critical ? AlertSeverity.Critical : AlertSeverity.Warning,
             $"The journal of {node} reports: {error.Title}.",
-            [new("journal", error.Line), .. Evidence.FromExplanation(error)]
+            [new("journal", error.Line), .. Evidence.FromExplanation(error).Select(DeviceNameResolver.AddMentions)]
         )
         {
             Item = error.CauseKey,

@@ -16,6 +16,21 @@ public sealed class GuardrailTests
     [Fact]
     public void A_runbook_may_run_when_no_guardrail_applies() => Assert.Null(Guardrails.Check(Unblocked));
 
+    /// <summary>Only a full name follows a rename.</summary>
+    [Theory]
+    [InlineData("backup", null, "guest-102 (102) is locked (backup).")]
+    [InlineData(null, "started", "guest-102 (102) is managed by HA (started).")]
+    public async Task A_blocked_restart_has_the_full_name_of_its_guest(string? lockName, string? haState, string expected)
+    {
+        var guest = TrackerHarness.CreateGuest(102) with { Lock = lockName, HaState = haState };
+        var view = CreateSnapshot(quorate: true).View with { Nodes = [TrackerHarness.CreateNode("pve1")], Guests = [guest] };
+        var context = Unblocked.RunbookContext with { Snapshot = new(1, view) };
+
+        var plan = await Restart.PlanAsync(context, TestContext.Current.CancellationToken);
+
+        Assert.Equal(expected, Assert.IsType<RemediationPlan.Blocked>(plan).Reason);
+    }
+
     [Fact]
     public void An_unreadable_safety_store_is_not_reported_as_the_kill_switch()
     {
