@@ -28,6 +28,12 @@ internal sealed class EventVisibility(IRecordVisibility? records)
             return null;
         }
 
+        // The data is the whole recommendation, whose evidence can name other guests.
+        if (row.Event.Type.StartsWith("finding.", StringComparison.Ordinal) && !CanSee(row.Event.Cluster, target: null))
+        {
+            return row with { Event = row.Event with { Data = null } };
+        }
+
         if (CanSeeDiagnosis || !row.Event.Type.StartsWith("incident.", StringComparison.Ordinal))
         {
             return row;

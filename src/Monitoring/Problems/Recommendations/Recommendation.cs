@@ -111,6 +111,15 @@ public sealed record Recommendation : IProjectedEntry<Recommendation>
 
     DateTimeOffset IProjectedEntry<Recommendation>.GetOpenedAt() => FoundAt;
 
+    /// <summary>The evidence of a guest can name another guest, such as the original of a copy.</summary>
+    Recommendation IProjectedEntry<Recommendation>.WithoutDiagnosis() =>
+        ResourceRef.Parse(Target).Vmid is { } vmid
+            ? this with
+            {
+                Evidence = [.. Evidence.Where(item => TextMention.Parse(item.Mentions).All(m => m.Vmid == vmid))],
+            }
+            : this;
+
     Recommendation IProjectedEntry<Recommendation>.Render(GuestResolver guests) =>
         RecommendationRenderer.Render(this, guests with { RecordedAt = UpdatedAt ?? FoundAt });
 }

@@ -119,6 +119,16 @@ public sealed class RecommendationRendererTests
         Assert.Equal(expected, RecommendationRecheckWorker.MayChange(eventType, vmid, stored));
     }
 
+    [Fact]
+    public void A_user_with_a_scope_gets_no_evidence_that_names_another_guest()
+    {
+        var facts = CreateFacts(2);
+        var found = Find(facts, NoEfiDisk) with { Evidence = [new("same IP address as", "web (101)"), new("bios", "ovmf")] };
+        IProjectedEntry<Recommendation> stored = RecommendationRenderer.AddMentions(found, new ClusterSnapshot(0, facts.View));
+
+        Assert.Equal("bios", Assert.Single(stored.WithoutDiagnosis().Evidence).Label);
+    }
+
     /// <summary>VMs from 100 on, each without a guest agent and an EFI disk.</summary>
     private static AuditFacts CreateFacts(int guestCount)
     {
