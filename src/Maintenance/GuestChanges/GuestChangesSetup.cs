@@ -19,6 +19,7 @@ internal static class GuestChangesSetup
             .AddSingleton<GuestChangeRetention>()
             .AddSingleton<IRollbackRecorder, GuestChangeRollbackRecorder>()
             .AddSingleton<IRunReconciler, GuestChangeReconciler>()
+            .AddWorker<ExternalRollbackWorker>()
             .AddWorker<PasswordExpiryWorker>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, GuestChangesJson.Default)

@@ -4,6 +4,7 @@ using Jarvis.Maintenance.GuestChanges;
 using Jarvis.Platform.Auth;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Maintenance.GuestChanges.GuestChangeSupport;
 using static Jarvis.Server.Tests.Maintenance.Updates.GuestUpdateRig;
 
@@ -151,6 +152,35 @@ public sealed class GuestChangeTests
             var changes = ParseChanges(await rig.Cluster.RequestAsync(GetHistoryPath(Web)));
             return (changes[1], changes[0]);
         }
+    }
+
+    [Fact]
+    public async Task A_rollback_in_Proxmox_reverts_a_change()
+    {
+        const string Path = "/usr/local/etc/first.ini";
+        await using var rig = await StartAsync();
+        var time = rig.Cluster.Server.Time;
+        using var worker = ActivatorUtilities.CreateInstance<ExternalRollbackWorker>(rig.Cluster.Server.Services);
+        await worker.StartAsync(ToolRig.Cancellation);
+        WriteFile(rig, Path, "limit = 1\n");
+        await rig.RunAsync("create_snapshot", new { guest = Web, name = "early" }, confirmed: true);
+        await time.RunForAsync(TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1));
+        var files = new[] { Edit(Path, "limit = 1", "limit = 2") };
+        await RunAsync(rig, new { guest = Web, title = "Raise the limit", files });
+        await time.RunForAsync(TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1));
+
+        rig.Cluster.Simulators[0].Cluster.Read(cluster => cluster.Snapshots.Rollback(cluster.Guests[Web], "early", "alice@pve"));
+
+        using var timeout = new CancellationTokenSource(TestTimeout.Hang);
+        while (Assert.Single(ParseChanges(await rig.Cluster.RequestAsync(GetHistoryPath(Web)))).CanUndo)
+        {
+            timeout.Token.ThrowIfCancellationRequested();
+            await rig.TickAsync();
+        }
+
+        var change = Assert.Single(ParseChanges(await rig.Cluster.RequestAsync(GetHistoryPath(Web))));
+        Assert.Equal(GuestChangeState.RolledBack, change.State);
+        await worker.StopAsync(ToolRig.Cancellation);
     }
 
     [Fact]
