@@ -58,6 +58,7 @@ internal sealed class ClusterStore(ConnectionStore<ClusterDocument> connections,
             return ([], new HashSet<string>());
         }
 
+        protector = protector.WithTemporaryKeyIfNeeded();
         using var unopened = new AppDb(folder, TimeProvider.System, NullLogger<AppDb>.Instance);
         var store = new ClusterStore(new(Kind, new(Kind.Document, unopened), protector), new(PausedKind, unopened), unopened);
         return OfflineAppDb.Read(folder, store.ReadAll, protector);

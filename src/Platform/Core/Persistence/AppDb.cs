@@ -28,6 +28,8 @@ public sealed partial class AppDb(
         Migrate = connection =>
         {
             beforeMigration?.Invoke(connection);
+            // A removed secret would otherwise stay in free pages, which every backup copies.
+            connection.Run("PRAGMA secure_delete = ON");
             AppDbMigrator.Migrate(connection, AppDbMigrator.Migrations, time, secretConversion);
             secretConversion?.DeleteConvertedFiles(connection, folder);
         },

@@ -32,11 +32,12 @@ internal static class SecretRotation
     /// <exception cref="DbException">The database cannot be written.</exception>
     public static int Reencrypt(SecretProtector protector, Action? afterWrite = null)
     {
-        var files = FindOutdated(protector);
-        if (files.Count == 0)
+        if (protector.LoadKeyring() is not { Keys.Count: > 1 })
         {
             return 0;
         }
+
+        var files = FindOutdated(protector);
 
         // The files are last, because an outdated file is how the next start detects an unfinished rotation.
         var count = ReencryptDatabase(protector);

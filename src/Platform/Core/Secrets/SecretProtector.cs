@@ -128,6 +128,12 @@ public sealed class SecretProtector
         }
     }
 
+    /// <summary>For a command that migrates a copy in memory: a folder without a key gets one that is never saved.</summary>
+    internal SecretProtector WithTemporaryKeyIfNeeded() =>
+        FindKeyringProblem() is null && LoadKeyring() is null
+            ? new SecretProtector(Folder) { _keyring = new Keyring([SecretKey.Generate()], null) }
+            : this;
+
     /// <summary>The ID of the external key that the stored keyring needs. Null if it needs none or is unreadable.</summary>
     internal string? GetStoredExternalKeyId()
     {

@@ -16,7 +16,8 @@ internal static class RawSchedules
         const string selectDocuments = """
             SELECT kind, id, json ->> 'owner' AS owner, json ->> 'approval' AS approval, json ->> 'scope' AS scope,
                 json ->> 'paused' AS paused, json ->> 'nextRunAt' AS next_run_at
-            FROM documents WHERE kind = $0 AND json_valid(json) ORDER BY position
+            FROM documents WHERE kind = $0 AND iif(json_valid(json), json_type(json, '$.approval'), NULL) = 'object'
+            ORDER BY position
             """;
         return database.HasTable("documents")
             ? [.. database.Query(selectDocuments, StoredSchedule.Kind.Name)]

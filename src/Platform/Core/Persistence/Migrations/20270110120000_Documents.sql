@@ -179,10 +179,12 @@ SELECT 'cluster', key, key, json_object(
     'fingerprint', fingerprint,
     'learnedEndpoints', (
         SELECT json_group_array(value)
-        FROM json_each('[' || replace(json_quote(learned_endpoints), '\n', '","') || ']') WHERE value <> ''),
+        FROM json_each('[' || replace(json_quote(replace(learned_endpoints, char(10), ' ')), ' ', '","') || ']')
+        WHERE value <> ''),
     'learnedFingerprints', (
         SELECT json_group_array(value)
-        FROM json_each('[' || replace(json_quote(learned_fingerprints), '\n', '","') || ']') WHERE value <> ''),
+        FROM json_each('[' || replace(json_quote(replace(learned_fingerprints, char(10), ' ')), ' ', '","') || ']')
+        WHERE value <> ''),
     'learnedCaPem', learned_ca,
     'learnedPublicNames', learned_public_names)
 FROM clusters ORDER BY added_at, key;

@@ -1,6 +1,8 @@
 using System.Text;
 using Dapper;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Platform.Core;
+using Jarvis.Server.Cli;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -93,6 +95,90 @@ public sealed class SecretConversionTests : IDisposable
 
         Assert.Equal([Converted[0], "home-assistant//token=lost", Converted[2]], ReadSecrets());
         Assert.True(File.Exists(_data.File($"{DataFiles.Quarantine}/upgrade/{TokenFile}")));
+    }
+
+    [Fact]
+    public async Task A_removed_secret_leaves_nothing_in_the_database_file()
+    {
+        List<string> values = [_database.QuerySingle<string>("SELECT token FROM pbs_servers")];
+        using (var db = new AppDb(_data, TimeProvider.System, NullLogger<AppDb>.Instance, secretConversion: _conversion))
+        {
+            await db.StartingAsync(TestContext.Current.CancellationToken);
+            values.AddRange(db.Read(SecretRows.ListAll).Select(row => row.Value));
+            await db.WriteAsync(
+                connection => connection.Run("DELETE FROM documents WHERE kind <> ''"),
+                TestContext.Current.CancellationToken
+            );
+        }
+
+        var bytes = await File.ReadAllBytesAsync(_data.File(AppDb.Name), TestContext.Current.CancellationToken);
+        var content = Encoding.Latin1.GetString(bytes);
+        Assert.Equal(4, values.Count);
+        Assert.All(values, value => Assert.DoesNotContain(value, content, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_rotation_covers_the_database_when_no_secret_file_is_left()
+    {
+        await StartAsync();
+        _protector.AddKey();
+
+        Assert.Equal(3, SecretRotation.Reencrypt(_protector));
+
+        var currentKey = _protector.LoadKeyring()!.Current.Id;
+        Assert.All(SecretRows.ListAll(_database), row => Assert.Equal(currentKey, SecretKey.Parse(row.Value)!.KeyId));
+        Assert.Equal(Converted, ReadSecrets());
+    }
+
+    [Fact]
+    public void A_command_reads_the_plain_text_token_of_a_folder_that_has_no_key_yet()
+    {
+        Array.ForEach([Keyring.FileName, SearchFile, TokenFile], name => File.Delete(_data.File(name)));
+        _database.Run(
+            "INSERT INTO clusters (key, name, address, learned_endpoints, learned_fingerprints, added_at) "
+                + "VALUES ('lab', 'Lab', 'https://pve.test:8006/', '', '', 0)"
+        );
+        Directory.CreateDirectory(_data.File("clusters"));
+        File.WriteAllText(_data.File("clusters/lab.token"), "throwaway-cluster");
+
+        var cluster = Assert.Single(ClusterStore.ReadFrom(_data, new(_data.Path)).Added);
+
+        Assert.Equal("throwaway-cluster", cluster.Token?.Value);
+        Assert.False(File.Exists(_data.File(Keyring.FileName)));
+    }
+
+    [Fact]
+    public void An_invalid_learned_address_affects_only_its_own_cluster()
+    {
+        _database.Run(
+            """
+            INSERT INTO clusters (key, name, address, learned_endpoints, learned_fingerprints, added_at)
+            VALUES ('bad', 'Bad', 'https://pve.test:8006/', 'a\nb', 'a\nb', 0),
+                ('good', 'Good', 'https://pve.test:8006/', 'https://a.test/' || char(10) || 'https://b.test/', '', 1)
+            """
+        );
+
+        var clusters = ClusterStore.ReadFrom(_data, _protector).Added;
+
+        Assert.NotNull(clusters[0].LoadError);
+        Assert.Equal(["a.test", "b.test"], clusters[1].LearnedEndpoints.Select(endpoint => endpoint.Host));
+    }
+
+    [Fact]
+    public void A_restore_skips_a_schedule_whose_approval_was_damaged_before_the_migration()
+    {
+        _database.Run(
+            """
+            INSERT INTO schedules (id, cluster, tool, targets, approval, schedule, time_zone, owner, created_at, paused)
+            VALUES ('intact', 'lab', 'start_vm', '', '{}', '', 'UTC', 'ann', 0, 0),
+                ('damaged', 'lab', 'start_vm', '', '{"tool', '', 'UTC', 'ann', 0, 0)
+            """
+        );
+        Migrate();
+
+        using var restored = RawDatabase.OpenReadOnly(_data.File(AppDb.Name));
+
+        Assert.Equal("intact", Assert.Single(RawSchedules.Read(restored)).GetText("id"));
     }
 
     private void WriteFile(string name, string secret)
