@@ -61,7 +61,7 @@ internal sealed class FixApprovals(
             fix.Plan with
             {
                 Summary = Sanitize($"{fix.Description.TrimEnd('.')}."),
-                Headline = null,
+                Headline = fix.Headline,
                 HasOwnSummary = true,
             },
             ComputeDigest(fix.Plan),
@@ -156,10 +156,12 @@ internal sealed class FixApprovals(
 
     private string Sanitize(string text) => PlainText.Shown(kernel.Redacted(text), MaxTextLength);
 
-    private static string ComputeDigest(ShownPlan plan) =>
-        Convert.ToHexStringLower(
-            SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(plan, GateJson.Default.ShownPlan))
-        );
+    /// <summary>Leaves out the headline, which only repeats the summary and which a stored request can lack.</summary>
+    private static string ComputeDigest(ShownPlan plan)
+    {
+        var json = JsonSerializer.SerializeToUtf8Bytes(plan with { Headline = null }, GateJson.Default.ShownPlan);
+        return Convert.ToHexStringLower(SHA256.HashData(json));
+    }
 }
 
 /// <summary><c>ApprovalId</c> is null if the fix was rejected without a request, which leaves the gate nothing to decide.</summary>

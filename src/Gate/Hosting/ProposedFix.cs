@@ -11,6 +11,7 @@ internal sealed record ProposedFix(
     ShownPlan Plan,
     IReadOnlyList<Touched> Targets,
     string Description,
+    string? Headline,
     string Actor,
     DateTimeOffset ProposedAt,
     string? Caution

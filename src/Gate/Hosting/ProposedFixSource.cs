@@ -30,6 +30,7 @@ internal sealed class ProposedFixSource(
                 preview.Plan,
                 preview.Targets,
                 preview.Description,
+                preview.Headline,
                 preview.Caller.Actor,
                 preview.ProposedAt,
                 incident.Blocked

@@ -9,6 +9,7 @@ internal sealed record ProposalPreview(
     ShownPlan Plan,
     IReadOnlyList<Touched> Targets,
     string Description,
+    string? Headline,
     Caller Caller,
     DateTimeOffset ProposedAt
 );
@@ -20,12 +21,20 @@ internal sealed class ProposalPreviewCache(TimeProvider time)
 
     public ProposalPreview? Find(string incidentId) => _previews.GetValueOrDefault(incidentId);
 
-    public void Save(string incidentId, Preview preview, string description, Caller caller)
+    public void Save(string incidentId, Preview preview, string description, string? headline, Caller caller)
     {
         if (preview.Plan is { } plan)
         {
             var proposedAt = Find(incidentId)?.ProposedAt ?? time.GetUtcNow();
-            _previews[incidentId] = new(preview.Verdict, plan, preview.Targets, description, caller, proposedAt);
+            _previews[incidentId] = new(
+                preview.Verdict,
+                plan,
+                preview.Targets,
+                description,
+                headline,
+                caller,
+                proposedAt
+            );
         }
     }
 

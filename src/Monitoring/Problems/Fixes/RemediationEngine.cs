@@ -345,7 +345,7 @@ internal sealed class RemediationEngine(
 
         _refusalDelays.TryRemove(incident.Id, out _);
         call = call with { LiveDescription = plannedCall.Describe(preview.Plan) };
-        previews.Save(incident.Id, preview, call.Description, caller);
+        previews.Save(incident.Id, preview, call.Description, plannedCall.GetHeadline(preview.Plan), caller);
         return verdict.Allows && level >= AutonomyLevel.Act
             ? await RunFixAsync(incident, runbook, caller, call, plannedCall, cancellationToken)
             : await ProposeAsync(incident, runbook, call, plannedCall, cancellationToken);

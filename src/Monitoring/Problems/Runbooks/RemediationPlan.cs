@@ -35,11 +35,15 @@ internal abstract record RemediationPlan
         /// so it never comes from a plan that can quote free text, such as a command.
         /// </summary>
         public LiveText Describe(ShownPlan? plan) =>
-            Position is null
-            || plan is not { HasOwnSummary: true }
-            || !ToolFacts.Get(plan.Tool).Has(ToolTraits.PublicPlan)
+            plan is null || !UsesSummary(plan)
                 ? LiveDescription
                 : $"{PlainText.Shown(plan.Summary.TrimEnd('.'), MaxSummaryLength)} ({Position})";
+
+        /// <summary>Returns the first clause of the description, or null if it has no further details.</summary>
+        public string? GetHeadline(ShownPlan? plan) => plan is not null && UsesSummary(plan) ? plan.Headline : null;
+
+        private bool UsesSummary(ShownPlan plan) =>
+            Position is not null && plan.HasOwnSummary && ToolFacts.Get(plan.Tool).Has(ToolTraits.PublicPlan);
     }
 
     /// <param name="Reason">A complete sentence. The runbook is planned again later.</param>

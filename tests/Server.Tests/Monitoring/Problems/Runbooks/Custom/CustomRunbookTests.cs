@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using CsCheck;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Operations.Planning;
+using Jarvis.Safety;
 using static Jarvis.Server.Tests.Monitoring.Problems.RunbookSamples;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;
@@ -61,6 +62,34 @@ public sealed class CustomRunbookTests
     {
         var call = Assert.IsType<RemediationPlan.Call>(await PlanAsync(Load(SnapshotAndStart)));
         Assert.Equal("""{"guest":102,"name":"fix-20260601-120000"}""", call.Arguments.ToJsonString());
+    }
+
+    [Theory]
+    [InlineData("backup_guest", "step 1 of 2 of sample", "Back up web (102)")]
+    [InlineData("backup_guest", null, null)]
+    [InlineData("execute_in_guest", "step 1 of 2 of sample", null)]
+    public void A_fix_has_the_headline_of_the_plan_that_describes_it(string tool, string? position, string? headline)
+    {
+        var call = new RemediationPlan.Call([], "Back up again") { Position = position };
+        var plan = new ShownPlan
+        {
+            Tool = tool,
+            Arguments = "{}",
+            Tier = Tier.Red,
+            RaisedBecause = null,
+            Summary = "Back up web (102). Then prune 2 old backups.",
+            Headline = "Back up web (102)",
+            Subject = null,
+            Changes = [],
+            Targets = [],
+            WarningDetails = [],
+            Duration = null,
+            Undo = null,
+            UntrustedSources = [],
+            ModelSays = null,
+        };
+
+        Assert.Equal(headline, call.GetHeadline(plan));
     }
 
     [Fact]
