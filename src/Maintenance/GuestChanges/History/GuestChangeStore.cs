@@ -156,7 +156,7 @@ internal sealed class GuestChangeStore(
             null => $"{handle.Guest.DisplayName} has no such change.",
             { EndedAt: null } => "The change may still be running. Wait for its result.",
             { UndoneBy: not null } => "The change was already undone.",
-            { RolledBackAt: not null } => "A rollback to a snapshot has already reverted the change.",
+            { RolledBackAt: not null } => "A rollback or a restore has already reverted the change.",
             { Undoes: not null } => "An undo cannot be undone. Request the change again.",
             { CanUndo: true } => "The earlier files are lost, because the key that encrypted them is gone.",
             _ => "The change has left no changed file to restore.",

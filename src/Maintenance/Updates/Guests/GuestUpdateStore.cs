@@ -58,8 +58,10 @@ internal sealed class GuestUpdateStore(Documents<GuestUpdate> documents, LongRun
             var updates = await ListAsync(rollback.Cluster, CancellationToken.None);
             foreach (var update in updates.Where(update => IsReverted(update, rollback)))
             {
-                var message =
-                    $"Rolled back to snapshot {rollback.Snapshot} on request. The result of the update was: {update.Message}";
+                var action = rollback.IsRestore
+                    ? $"Restored from backup {rollback.Snapshot}"
+                    : $"Rolled back to snapshot {rollback.Snapshot} on request";
+                var message = $"{action}. The result of the update was: {update.Message}";
                 await SaveAsync(update.Finish(GuestUpdateState.RolledBack, message) with { Gap = null });
             }
         }
@@ -69,7 +71,7 @@ internal sealed class GuestUpdateStore(Documents<GuestUpdate> documents, LongRun
         }
     }
 
-    /// <summary>A rollback reverts the update that took the snapshot, and every later one that changed the guest.</summary>
+    /// <summary>A rollback reverts the update that took the snapshot or backup, and every later one that changed the guest.</summary>
     private static bool IsReverted(GuestUpdate update, GuestRollback rollback)
     {
         if (update.Vmid != rollback.Vmid || update.IsUnfinished() || update.State is GuestUpdateState.RolledBack)
@@ -79,6 +81,7 @@ internal sealed class GuestUpdateStore(Documents<GuestUpdate> documents, LongRun
 
         var hasChangedGuest =
             update.State is not (GuestUpdateState.UpToDate or GuestUpdateState.Skipped or GuestUpdateState.Blocked);
-        return update.Snapshot == rollback.Snapshot || (hasChangedGuest && rollback.Reverts(update.StartedAt));
+        var restorePoint = rollback.IsRestore ? update.Backup : update.Snapshot;
+        return restorePoint == rollback.Snapshot || (hasChangedGuest && rollback.Reverts(update.StartedAt));
     }
 }

@@ -3,6 +3,9 @@ namespace Jarvis.Operations.Guests;
 /// <summary>A guest was rolled back to a snapshot. <c>TakenAt</c> is null if Proxmox reports no time for the snapshot.</summary>
 internal sealed record GuestRollback(string Cluster, int Vmid, string Snapshot, DateTimeOffset? TakenAt)
 {
+    /// <summary>A backup was restored over the guest, and <see cref="Snapshot"/> is its volume ID.</summary>
+    public bool IsRestore { get; init; }
+
     /// <summary>Set for a rollback that is noticed later, and cannot have reverted what happened since.</summary>
     public DateTimeOffset? StartedAt { get; init; }
 

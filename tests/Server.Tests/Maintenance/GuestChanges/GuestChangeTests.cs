@@ -184,6 +184,52 @@ public sealed class GuestChangeTests
     }
 
     [Fact]
+    public async Task A_restore_over_the_guest_reverts_only_the_changes_after_the_backup()
+    {
+        const string Path = "/usr/local/etc/first.ini";
+        await using var rig = await StartAsync();
+        var time = rig.Cluster.Server.Time;
+        using var worker = ActivatorUtilities.CreateInstance<ExternalRollbackWorker>(rig.Cluster.Server.Services);
+        await worker.StartAsync(ToolRig.Cancellation);
+        WriteFile(rig, Path, "limit = 1\n");
+        await ChangeAsync("limit = 1", "limit = 2");
+        await rig.RunAsync("backup_guest", new { guest = Web, storage = "nfs" }, confirmed: true);
+        await ChangeAsync("limit = 2", "limit = 3");
+        await rig.RunAsync("stop_vm", new { guest = Web }, confirmed: true);
+        await time.RunForAsync(TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(1));
+
+        rig.Cluster.Simulators[0].Cluster.Read(cluster =>
+        {
+            var guest = cluster.Guests[Web];
+            var volumes = cluster.GetStorageOn(guest.Node, "nfs").GetVolumesOn(guest.Node);
+            var backup = volumes.Where(v => v.Content == "backup" && v.VmId == Web).MaxBy(v => v.Created)!;
+            return cluster.Backups.Restore(guest.Node, guest.Kind, Web, backup.VolId, "alice@pve", force: true);
+        });
+
+        using var timeout = new CancellationTokenSource(TestTimeout.Hang);
+        while ((await ListStatesAsync()).All(state => state is not GuestChangeState.RolledBack))
+        {
+            timeout.Token.ThrowIfCancellationRequested();
+            await rig.TickAsync();
+        }
+
+        var changes = ParseChanges(await rig.Cluster.RequestAsync(GetHistoryPath(Web)));
+        Assert.Equal((GuestChangeState.RolledBack, false), (changes[0].State, changes[0].CanUndo));
+        Assert.NotEqual(GuestChangeState.RolledBack, changes[1].State);
+        await worker.StopAsync(ToolRig.Cancellation);
+
+        async Task ChangeAsync(string before, string after)
+        {
+            await time.RunForAsync(TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1));
+            await RunAsync(rig, new { guest = Web, title = "Raise the limit", files = new[] { Edit(Path, before, after) } });
+            await time.RunForAsync(TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1));
+        }
+
+        async Task<IEnumerable<GuestChangeState>> ListStatesAsync() =>
+            ParseChanges(await rig.Cluster.RequestAsync(GetHistoryPath(Web))).Select(change => change.State);
+    }
+
+    [Fact]
     public async Task A_failed_check_quotes_the_output_of_the_script()
     {
         await using var rig = await StartAsync();
