@@ -298,7 +298,7 @@ internal sealed partial class ScheduleRunner(
         List<string> warnings = [.. preview.Plan?.WarningDetails.Where(w => w.IsOmission).Select(w => w.Text) ?? []];
         if (action.HasSelector && found is not null)
         {
-            warnings.Insert(0, SelectionHistory.DescribeMissing(schedule, found.Guests) ?? "");
+            warnings.Insert(0, SelectionHistory.DescribeMissing(schedule, found.Guests, found.Cluster) ?? "");
             schedule = SelectionHistory.Add(schedule, found.Guests);
             await store.UpdateAsync(schedule.Id, stored => SelectionHistory.Add(stored, found.Guests), cancellationToken);
         }

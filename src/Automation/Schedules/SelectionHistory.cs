@@ -43,9 +43,11 @@ internal static class SelectionHistory
     }
 
     /// <summary>Returns a warning if earlier guests are not among these.</summary>
-    public static string? DescribeMissing(StoredSchedule schedule, IReadOnlyList<GuestView> guests)
+    public static string? DescribeMissing(StoredSchedule schedule, IReadOnlyList<GuestView> guests, LiveCluster cluster)
     {
-        var names = ListMissing(schedule, guests).Select(guest => guest.Value).ToList();
+        var names = ListMissing(schedule, guests)
+            .Select(guest => cluster.Current.Guest(guest.Key)?.DisplayName ?? guest.Value)
+            .ToList();
         return names.Count == 0 ? null : $"The selection has shrunk and no longer includes {FormatNames(names)}.";
     }
 

@@ -107,6 +107,7 @@ public sealed class ScheduleQueueTests
         var twice = $"{first.Minute},{first.Minute + 2} {first.Hour} * * *";
         await rig.ScheduleAsync(Snapshot, new { selector = new { tag = "nightly" } }, twice);
         await rig.PutToProxmoxAsync("/nodes/pve2/qemu/102/config", ("tags", "other"));
+        await rig.PutToProxmoxAsync("/nodes/pve2/qemu/102/config", ("name", "postgres"));
 
         var runs = await rig.FinishRunsAsync(2);
 
@@ -115,7 +116,7 @@ public sealed class ScheduleQueueTests
         {
             Assert.Equal("ci (104)", run.GetProperty("targets").GetString());
             Assert.EndsWith(
-                "The selection has shrunk and no longer includes db (102).",
+                "The selection has shrunk and no longer includes postgres (102).",
                 run.GetProperty("message").GetString(),
                 StringComparison.Ordinal
             );
