@@ -1,3 +1,5 @@
+using Jarvis.Integrations.Clusters;
+
 namespace Jarvis.Monitoring.Problems;
 
 /// <summary>Where the texts of an incident refer to guests.</summary>
@@ -12,7 +14,7 @@ public sealed record IncidentMentions(
     /// Adds the references of the texts that a change has set. Most come from the safety gate, the diagnosis or a tool,
     /// which write plain strings.
     /// </summary>
-    internal static Incident Update(Incident before, Incident after)
+    internal static Incident Update(Incident before, Incident after, LiveCluster? cluster)
     {
         var kept = after.Mentions is not { } mentions
             ? null
@@ -22,11 +24,11 @@ public sealed record IncidentMentions(
                 LikelyCause = after.LikelyCause == before.LikelyCause ? mentions.LikelyCause : null,
                 NextStep = after.NextStep == before.NextStep ? mentions.NextStep : null,
             };
-        return Import(after with { Mentions = kept });
+        return Import(after with { Mentions = kept }, cluster);
     }
 
-    internal static Incident Import(Incident incident) =>
-        Map(incident, text => text.Mentions is null ? LiveText.Import(text.Text, incident.LiveSummary) : text);
+    internal static Incident Import(Incident incident, LiveCluster? cluster = null) =>
+        Map(incident, text => text.Mentions is null ? LiveText.Import(text.Text, incident.LiveSummary, cluster) : text);
 
     /// <summary>Returns the incident with each of its texts replaced. It is equal if no text changes.</summary>
     internal static Incident Map(Incident incident, Func<LiveText, LiveText> map)

@@ -65,7 +65,7 @@ internal sealed class IncidentStore(
         );
 
     private Incident Complete(Incident before, Incident after) =>
-        IncidentMentions.Update(before, new IncidentSubjects(alerts).Complete(after));
+        IncidentMentions.Update(before, new IncidentSubjects(alerts).Complete(after), clusters.Find(after.Cluster));
 
     private static NewEvent CreateEvent(string type, Incident incident, string summary, string? actor) =>
         new()

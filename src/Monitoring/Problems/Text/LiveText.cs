@@ -53,16 +53,20 @@ internal record struct LiveText
             : name;
 
     /// <summary>
-    /// Converts a plain string that another component has just written about the guests of <paramref name="subject"/>,
-    /// such as a refusal of the safety gate. Only a full name, as in "immich (111)", becomes a reference.
+    /// Converts a plain string that another component has just written about the guests of <paramref name="subject"/>
+    /// or <paramref name="cluster"/>, such as a refusal of the safety gate. Only a full name, as in "immich (111)",
+    /// becomes a reference.
     /// </summary>
-    public static LiveText Import(string text, LiveText subject)
+    public static LiveText Import(string text, LiveText subject, LiveCluster? cluster = null)
     {
         var names = TextMention
             .Parse(subject.Mentions)
             .Select(mention => subject.Text.Substring(mention.Start, mention.Length))
             .ToHashSet(StringComparer.Ordinal);
-        return GuestMentionFinder.Find(text, (_, name) => names.Contains(name));
+        return GuestMentionFinder.Find(
+            text,
+            (vmid, name) => names.Contains(name) || cluster?.Unfiltered.Guest(vmid)?.DisplayName == name
+        );
     }
 
     public static LiveText Join(string separator, IEnumerable<LiveText> parts) =>

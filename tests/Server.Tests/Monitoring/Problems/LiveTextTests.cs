@@ -44,6 +44,30 @@ public sealed class LiveTextTests
         Assert.Equal("dm-7 (pve/vm-100-disk-0 of shop (100)) failed with code (102).", rendered.Value);
     }
 
+    [Fact]
+    public void The_cause_and_next_step_of_an_incident_follow_a_guest_that_its_summary_does_not_name()
+    {
+        var opened = new Incident
+        {
+            Id = "1",
+            State = IncidentState.Open,
+            Kind = "storage-full",
+            Cluster = "lab",
+            Target = "storage/nfs",
+            Name = "nfs",
+            Severity = AlertSeverity.Critical,
+            Summary = "nfs is full.",
+            Alerts = ["a"],
+            OpenedAt = DateTimeOffset.UnixEpoch,
+        };
+        var diagnosed = opened with { LikelyCause = "db (102) failed with code (100).", NextStep = "Move db (102)." };
+        var stored = IncidentMentions.Update(opened, diagnosed, CreateResolver(Web, Db).Cluster);
+
+        var shown = IncidentMentions.Map(stored, text => text.Render(CreateResolver(Web, Db with { Name = "pg" })));
+
+        Assert.Equal(("pg (102) failed with code (100).", "Move pg (102)."), (shown.LikelyCause, shown.NextStep));
+    }
+
     private static GuestResolver CreateResolver(params GuestView[] guests)
     {
         var cluster = new LiveCluster(new("lab", "Lab", Paused: false, ClusterOrigin.Added), 10);
