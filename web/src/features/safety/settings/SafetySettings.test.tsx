@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
+import { conflictResponse, mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import type { PolicyView } from '../../../contract/rest.gen.ts'
 import { useSessionStore } from '../../auth/store.ts'
@@ -95,6 +95,31 @@ it('removes only editable rules and keeps concurrent policy changes', async () =
   expect(requests.find(({ method }) => method === 'PUT')?.body).toEqual({
     ...concurrent.policy,
     protected: [],
+  })
+})
+
+it('keeps a new rule after a conflict, and adds it to the latest policy on the second try', async () => {
+  const latest = { ...view, policy: { ...view.policy, protected: [guest('101'), guest('102')] } }
+  const requests = mockFetch({
+    'GET /api/keyword': unset,
+    'GET /api/policy': [
+      { status: 200, body: view, etag: '"1"' },
+      { status: 200, body: view, etag: '"1"' },
+      { status: 200, body: latest, etag: '"2"' },
+    ],
+    'PUT /api/policy': [conflictResponse(2, 'protected'), { status: 200, body: latest, etag: '"3"' }],
+  })
+  renderWithProviders(<SafetySettings />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Add rule to Protected targets' }))
+  fill('Guest ID', '103')
+  clickButton('Add rule')
+  await screen.findByText(/Nothing was saved/)
+  expect(screen.getByLabelText('Guest ID')).toHaveProperty('value', '103')
+  clickButton('Add rule')
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+  expect(requests.filter(({ method }) => method === 'PUT').at(-1)).toMatchObject({
+    ifMatch: '"2"',
+    body: { protected: [{ id: '101' }, { id: '102' }, { id: '103' }] },
   })
 })
 
