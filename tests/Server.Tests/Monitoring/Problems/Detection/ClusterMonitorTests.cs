@@ -245,12 +245,12 @@ public sealed class ClusterMonitorTests
     {
         await using var rig = await StartMonitoredAsync(1);
         foreach (
-            var (kind, target, node) in new[]
+            var (kind, target, name, node) in new[]
             {
-                (AlertKinds.DiskHealth, "node/old", "old"),
-                (AlertKinds.StorageForecast, "storage/old", null),
-                (ReplicationCheck.Kind, "guest/999", "pve2"),
-                (AlertKinds.DiskHealth, "node/pve2", "pve2"),
+                (AlertKinds.DiskHealth, "node/old", "old", "old"),
+                (AlertKinds.StorageForecast, "storage/old", "old", null),
+                (ReplicationCheck.Kind, "guest/999", "old (999)", "pve2"),
+                (AlertKinds.DiskHealth, "node/pve2", "pve2", "pve2"),
             }
         )
         {
@@ -263,7 +263,7 @@ public sealed class ClusterMonitorTests
                         Cluster = "lab1",
                         Target = target,
                         Node = node,
-                        Name = target,
+                        Name = name,
                         Severity = AlertSeverity.Critical,
                         Summary = "Unhealthy.",
                         RaisedAt = rig.Server.Time.GetUtcNow(),
