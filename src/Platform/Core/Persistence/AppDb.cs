@@ -28,7 +28,9 @@ public sealed partial class AppDb(
         Migrate = connection =>
         {
             beforeMigration?.Invoke(connection);
-            // A removed secret would otherwise stay in free pages, which every backup copies.
+            // A removed secret would otherwise stay in free pages, which every backup copies. The migrations also need
+            // this: without it, SQLite leaves the pages of a table that one transaction creates and drops out of the
+            // write-ahead log, and then refuses to checkpoint a new database as "malformed".
             connection.Run("PRAGMA secure_delete = ON");
             AppDbMigrator.Migrate(connection, AppDbMigrator.Migrations, time, secretConversion);
             secretConversion?.DeleteConvertedFiles(connection, folder);
