@@ -474,7 +474,7 @@ public sealed class CamerasTests
         );
         // The stored password is never sent to another address.
         Assert.Contains(
-            "Enter it again",
+            "Enter the Frigate password again, because the stored one belongs to another address.",
             await GetErrorAsync(new { address = "http://10.0.0.9:5000", user = "admin" }),
             StringComparison.Ordinal
         );
