@@ -34,8 +34,8 @@ internal static class RebuildCommand
                 return await FailAsync($"{loss.Message}.");
             }
 
-            // Only the server migrates, because it takes a backup first.
-            if (OfflineAppDb.NeedsMigration(data))
+            // Only the server migrates, because it takes a backup first. No migration changes the columns of these tables.
+            if (OfflineAppDb.NeedsMigration(data) && !HasProjectionTables(data.File(AppDb.Name)))
             {
                 return await FailAsync("jarvis.db needs a migration; start and stop the server once, then try again.");
             }
@@ -86,4 +86,7 @@ internal static class RebuildCommand
             return CliCommands.Failed;
         }
     }
+
+    private static bool HasProjectionTables(string file) =>
+        File.Exists(file) && DatabaseInspector.Read(file, ProjectionTable.Exists);
 }

@@ -1,4 +1,5 @@
 using Dapper;
+using Jarvis.Platform.Core;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Monitoring.Problems;
@@ -18,6 +19,8 @@ internal static class ProjectionTable
         family = @family AND (@cluster IS NULL OR cluster = @cluster) AND (@before IS NULL OR id < @before)
         ORDER BY id DESC LIMIT @limit
         """;
+
+    public static bool Exists(SqliteConnection connection) => connection.HasTable("monitor_followed");
 
     public static long GetCursor(SqliteConnection connection, string family) =>
         connection.ExecuteScalar<long?>("SELECT event FROM monitor_followed WHERE family = @family", new { family }) ?? 0;
