@@ -173,8 +173,12 @@ internal sealed class SpendLedger(
                 );
                 if (!merged.Failed)
                 {
+                    // A request without a version is not from a form, so a cap that equals the default is stored too.
                     var result = merged.Value.Value;
-                    caps.Save(connection, new(result.Daily ?? daily, result.Monthly ?? monthly));
+                    caps.Save(
+                        connection,
+                        version is null ? new SpendCaps(result.Daily ?? daily, result.Monthly ?? monthly) : result
+                    );
                 }
 
                 return merged.Error;

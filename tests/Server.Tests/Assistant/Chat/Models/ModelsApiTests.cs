@@ -299,8 +299,10 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
 
         var capped = await SendAsync(server, HttpMethod.Put, "/api/spend/caps", 200, new { dailyUsd = 0 }, admin);
 
+        var version = capped.GetProperty("caps").GetProperty("version").GetInt64();
+        Assert.NotEqual(0, version);
         Assert.Equal(
-            """{"dailyUsd":0,"monthlyUsd":30,"dailyFixed":false,"monthlyFixed":false}""",
+            $$"""{"dailyUsd":0,"monthlyUsd":30,"dailyFixed":false,"monthlyFixed":false,"version":{{version}}}""",
             capped.GetProperty("caps").GetRawText()
         );
         Assert.Contains(
@@ -341,7 +343,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
             Assert.Single(models.GetProperty("models").EnumerateArray()).GetProperty("configured").GetBoolean()
         );
         Assert.Equal(
-            """{"dailyUsd":1.5,"monthlyUsd":30,"dailyFixed":true,"monthlyFixed":false}""",
+            """{"dailyUsd":1.5,"monthlyUsd":30,"dailyFixed":true,"monthlyFixed":false,"version":0}""",
             models.GetProperty("caps").GetRawText()
         );
         await SendAsync(server, HttpMethod.Post, "/api/models", 409, qwen, admin);
