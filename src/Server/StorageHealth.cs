@@ -41,10 +41,16 @@ internal sealed class StorageHealth(
             where problem is not null
             select $"{store.Database} is unavailable: {problem.TrimEnd('.')}."
         ).ToList();
-        var damaged = documents.SelectMany(kind => kind.Damaged).Order(StringComparer.Ordinal).Take(MaxNamedDocuments).ToList();
+        var damaged = documents
+            .SelectMany(kind => kind.Damaged)
+            .Order(StringComparer.Ordinal)
+            .Take(MaxNamedDocuments)
+            .ToList();
         if (damaged.Count > 0)
         {
-            problems.Add($"{AppDb.Name} has damaged documents: {string.Join(", ", damaged)}. Save them again, or restore a backup.");
+            problems.Add(
+                $"{AppDb.Name} has damaged documents: {string.Join(", ", damaged)}. Save them again, or restore a backup."
+            );
         }
 
         return problems.Count == 0

@@ -52,10 +52,20 @@ public sealed partial class SqlTests
     public void SQL_is_not_built_from_values()
     {
         var files = Repository.CSharp([.. Repository.ServerFolders, "src/Gate/Safety"]);
-        var offenders = files.SelectMany(file => FindValuesInSql(Repository.Text(file)), (file, value) => $"{file}: {value}").ToList();
+        var offenders = files
+            .SelectMany(file => FindValuesInSql(Repository.Text(file)), (file, value) => $"{file}: {value}")
+            .ToList();
 
-        Expect.None(offenders.Where(offender => !ComposedSql.Keys.Any(path => offender.StartsWith(path, StringComparison.Ordinal))));
-        Expect.None(ComposedSql.Keys.Where(path => !offenders.Exists(offender => offender.StartsWith(path, StringComparison.Ordinal))));
+        Expect.None(
+            offenders.Where(offender =>
+                !ComposedSql.Keys.Any(path => offender.StartsWith(path, StringComparison.Ordinal))
+            )
+        );
+        Expect.None(
+            ComposedSql.Keys.Where(path =>
+                !offenders.Exists(offender => offender.StartsWith(path, StringComparison.Ordinal))
+            )
+        );
     }
 
     [Theory]
@@ -81,7 +91,10 @@ public sealed partial class SqlTests
     }
 
     private static bool NeedsHandler(Type type) =>
-        type == typeof(DateTimeOffset) || type == typeof(Guid) || type.IsEnum || type.GenericTypeArguments.Any(NeedsHandler);
+        type == typeof(DateTimeOffset)
+        || type == typeof(Guid)
+        || type.IsEnum
+        || type.GenericTypeArguments.Any(NeedsHandler);
 
     /// <summary>Returns what is inserted into, or appended to, a string with SQL keywords, apart from the file's constants.</summary>
     private static IEnumerable<string> FindValuesInSql(string code)
@@ -101,7 +114,10 @@ public sealed partial class SqlTests
             from text in nodes.OfType<ExpressionSyntax>()
             where text is InterpolatedStringExpressionSyntax || text.IsKind(SyntaxKind.AddExpression)
             // The compiler has checked the parts of a constant.
-            where !text.Ancestors().OfType<VariableDeclaratorSyntax>().Any(owner => constants.Contains(owner.Identifier.Text))
+            where
+                !text.Ancestors()
+                    .OfType<VariableDeclaratorSyntax>()
+                    .Any(owner => constants.Contains(owner.Identifier.Text))
             let parts = ListParts(text).ToList()
             where parts.Exists(part => IsLiteral(part) && SqlKeyword.IsMatch(part.ToString()))
             from part in parts

@@ -19,11 +19,7 @@ internal sealed record DueRuns(DateTimeOffset? RunAt, int Missed, DateTimeOffset
     /// Returns the next run if it is earlier than the stored one, which means that the clock was set back. The time of
     /// the last run is not repeated, unless that run was missed.
     /// </summary>
-    public static DateTimeOffset? FindEarlierRun(
-        StoredSchedule schedule,
-        ScheduleRunRow? lastRun,
-        DateTimeOffset now
-    )
+    public static DateTimeOffset? FindEarlierRun(StoredSchedule schedule, ScheduleRunRow? lastRun, DateTimeOffset now)
     {
         if (schedule.NextRunAt is null && !WasMissedForGood(schedule, lastRun))
         {

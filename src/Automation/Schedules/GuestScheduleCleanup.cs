@@ -51,7 +51,9 @@ internal sealed class GuestScheduleCleanup(
     {
         foreach (var (schedule, outcome) in await FindAsync(guest, cancellationToken))
         {
-            var description = ScheduleService.Describe(WithLastName(schedule, guest).WithCurrentNames(clusters, time.GetUtcNow()));
+            var description = ScheduleService.Describe(
+                WithLastName(schedule, guest).WithCurrentNames(clusters, time.GetUtcNow())
+            );
             if (outcome is Outcome.Delete)
             {
                 await store.DeleteAsync(schedule.Id, cancellationToken);
@@ -74,7 +76,11 @@ internal sealed class GuestScheduleCleanup(
 
             await store.UpdateAsync(
                 schedule.Id,
-                stored => SelectionHistory.Remove(stored, guest.Vmid) with { Approval = RemoveGuest(stored.Approval, guest) },
+                stored =>
+                    SelectionHistory.Remove(stored, guest.Vmid) with
+                    {
+                        Approval = RemoveGuest(stored.Approval, guest),
+                    },
                 cancellationToken
             );
         }
@@ -128,7 +134,9 @@ internal sealed class GuestScheduleCleanup(
                 continue;
             }
 
-            var hasOtherTargets = FindGuestList(arguments) is { } list ? list.Count > 0 : arguments["selector"] is not null;
+            var hasOtherTargets = FindGuestList(arguments) is { } list
+                ? list.Count > 0
+                : arguments["selector"] is not null;
             var isSharedJob = arguments["steps"] is not null && narrowed.Guests.Count > 0;
             var outcome = hasOtherTargets ? Narrow(schedule, narrowed, guest) : Outcome.Delete;
             affected.Add((schedule, isSharedJob ? Outcome.Stop : outcome));

@@ -7,7 +7,11 @@ namespace Jarvis.Automation.Schedules;
 internal static class ScheduleNames
 {
     /// <summary>A selector can match later guests. Any other schedule keeps the guests that it was created for.</summary>
-    public static StoredSchedule WithCurrentNames(this StoredSchedule schedule, LiveClusters clusters, DateTimeOffset now)
+    public static StoredSchedule WithCurrentNames(
+        this StoredSchedule schedule,
+        LiveClusters clusters,
+        DateTimeOffset now
+    )
     {
         var action = new ScheduledAction(schedule.Approval.Tool, schedule.Approval.Arguments);
         var writtenAt = action.HasSelector ? now : schedule.CreatedAt;

@@ -35,9 +35,7 @@ internal sealed class ScheduleOwnership(
 
         // An API key can have a narrower scope than its account, and then sees only what was created within it.
         var hasAccountScope = await HasScopeOfAccountAsync(scope, caller.Person, cancellationToken);
-        return schedules.FindAll(s =>
-            IsOwner(s, caller) && (hasAccountScope || scope.Contains(s.Scope))
-        );
+        return schedules.FindAll(s => IsOwner(s, caller) && (hasAccountScope || scope.Contains(s.Scope)));
     }
 
     /// <summary>Whether the scope contains all that the account can access now.</summary>
@@ -51,7 +49,10 @@ internal sealed class ScheduleOwnership(
         && scope.Contains(account.Scope);
 
     /// <summary>Returns the caller for a run. If an account is gone, stops the schedule and returns the reason.</summary>
-    public async Task<Result<Caller.Schedule, string>> CreateCallerAsync(StoredSchedule schedule, CancellationToken cancellationToken)
+    public async Task<Result<Caller.Schedule, string>> CreateCallerAsync(
+        StoredSchedule schedule,
+        CancellationToken cancellationToken
+    )
     {
         if (schedule.PausedReason is { } reason)
         {
@@ -76,10 +77,7 @@ internal sealed class ScheduleOwnership(
             AccountId = owner.Id,
             Approval = approval,
             Role = CallerFactory.ToSafetyRole(owner.Role),
-            Access = AccessScope.Intersect(
-                schedule.Scope,
-                AccessScope.Intersect(owner.Scope, approver.Scope)
-            ),
+            Access = AccessScope.Intersect(schedule.Scope, AccessScope.Intersect(owner.Scope, approver.Scope)),
         };
     }
 

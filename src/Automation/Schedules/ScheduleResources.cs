@@ -13,9 +13,7 @@ internal static class ScheduleResources
     public static IReadOnlyList<string> List(StoredSchedule schedule, TargetResolver resolver)
     {
         // A selector matches only what the schedule may change, and the list shows only what its reader may see.
-        using var scope = AmbientScope.Enter(
-            AccessScope.Intersect(AmbientScope.Current, schedule.Scope)
-        );
+        using var scope = AmbientScope.Enter(AccessScope.Intersect(AmbientScope.Current, schedule.Scope));
         var approval = schedule.Approval;
         var action = new ScheduledAction(approval.Tool, approval.Arguments);
         ResourceRef[] resources =

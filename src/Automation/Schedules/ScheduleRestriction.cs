@@ -11,14 +11,20 @@ namespace Jarvis.Automation.Schedules;
 /// Narrows a schedule with the scope of its creator or approver, and pauses it when one of them loses the role that it
 /// needs. Otherwise it would start to run again with a later promotion.
 /// </summary>
-internal sealed class ScheduleRestriction(Documents<StoredSchedule> schedules, ScheduleOwnership ownership, ToolCatalogue catalog) : IDelegatedAccess
+internal sealed class ScheduleRestriction(
+    Documents<StoredSchedule> schedules,
+    ScheduleOwnership ownership,
+    ToolCatalogue catalog
+) : IDelegatedAccess
 {
     /// <summary>The schedules that a change has paused, until it is committed.</summary>
     private readonly ConcurrentDictionary<string, List<StoredSchedule>> _paused = new(StringComparer.Ordinal);
 
     public IReadOnlyList<string> RestrictRows(SqliteConnection connection, AccessChange change)
     {
-        var affected = schedules.List(connection).Where(s => s.PausedReason is null && s.IsCreatorOrApprover(change.User));
+        var affected = schedules
+            .List(connection)
+            .Where(s => s.PausedReason is null && s.IsCreatorOrApprover(change.User));
         List<StoredSchedule> paused = [];
         foreach (var schedule in affected)
         {

@@ -300,7 +300,11 @@ internal sealed partial class ScheduleRunner(
         {
             warnings.Insert(0, SelectionHistory.DescribeMissing(schedule, found.Guests, found.Cluster) ?? "");
             schedule = SelectionHistory.Add(schedule, found.Guests);
-            await store.UpdateAsync(schedule.Id, stored => SelectionHistory.Add(stored, found.Guests), cancellationToken);
+            await store.UpdateAsync(
+                schedule.Id,
+                stored => SelectionHistory.Add(stored, found.Guests),
+                cancellationToken
+            );
         }
 
         // The run is stored as started before the gate sees it, so that a crash cannot repeat it.

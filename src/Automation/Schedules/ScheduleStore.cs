@@ -95,8 +95,11 @@ internal sealed class ScheduleStore(AppDb db, Documents<StoredSchedule> schedule
         db.WriteAsync(connection => Disown(connection, user), cancellationToken);
 
     /// <summary>Changes a schedule atomically, if it still exists. The change must leave the next run as it is.</summary>
-    public Task UpdateAsync(string id, Func<StoredSchedule, StoredSchedule> change, CancellationToken cancellationToken) =>
-        schedules.UpdateAsync(id, change, cancellationToken);
+    public Task UpdateAsync(
+        string id,
+        Func<StoredSchedule, StoredSchedule> change,
+        CancellationToken cancellationToken
+    ) => schedules.UpdateAsync(id, change, cancellationToken);
 
     /// <summary>Pauses the schedule if <paramref name="nextRunAt"/> is null, and otherwise resumes it.</summary>
     public async Task SetNextRunAsync(string id, DateTimeOffset? nextRunAt, CancellationToken cancellationToken)
@@ -131,7 +134,8 @@ internal sealed class ScheduleStore(AppDb db, Documents<StoredSchedule> schedule
         OnChanged();
     }
 
-    public Task DeleteAsync(string id, CancellationToken cancellationToken) => schedules.DeleteAsync(id, cancellationToken);
+    public Task DeleteAsync(string id, CancellationToken cancellationToken) =>
+        schedules.DeleteAsync(id, cancellationToken);
 
     /// <summary>
     /// Advances the schedule and inserts its due runs in one transaction, before anything starts, so that a crash
@@ -255,7 +259,12 @@ internal sealed class ScheduleStore(AppDb db, Documents<StoredSchedule> schedule
                             AND (@cluster IS NULL OR cluster IN (@cluster, ''))
                         ORDER BY id DESC LIMIT @limit
                         """,
-                        new { ids = scheduleIds is null ? null : SqlList.From(scheduleIds), cluster, limit }
+                        new
+                        {
+                            ids = scheduleIds is null ? null : SqlList.From(scheduleIds),
+                            cluster,
+                            limit,
+                        }
                     )
                     .ToList(),
             cancellationToken
@@ -264,7 +273,10 @@ internal sealed class ScheduleStore(AppDb db, Documents<StoredSchedule> schedule
     private static bool HasEnded(StoredSchedule schedule) => schedule.NextRunAt is null && !schedule.Paused;
 
     private static StoredSchedule WithNextRun(StoredSchedule schedule, DateTimeOffset? next) =>
-        schedule with { NextRunAt = next?.ToUniversalTime() };
+        schedule with
+        {
+            NextRunAt = next?.ToUniversalTime(),
+        };
 
     private static long InsertRun(SqliteConnection connection, ScheduleRunRow run) =>
         connection.QuerySingle<long>(
@@ -288,7 +300,13 @@ internal sealed class ScheduleStore(AppDb db, Documents<StoredSchedule> schedule
             DELETE FROM schedule_runs WHERE id IN (
                 SELECT id FROM schedule_runs WHERE status <> 'Running' ORDER BY id DESC LIMIT -1 OFFSET @maxTotal)
             """,
-            new { scheduleId, cutoff, maxPerSchedule = MaxRunsPerSchedule, maxTotal = MaxRuns }
+            new
+            {
+                scheduleId,
+                cutoff,
+                maxPerSchedule = MaxRunsPerSchedule,
+                maxTotal = MaxRuns,
+            }
         );
 
     private bool TryDeleteOldestFinished(SqliteConnection connection, List<StoredSchedule> all)

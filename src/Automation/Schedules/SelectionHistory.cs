@@ -61,7 +61,10 @@ internal static class SelectionHistory
     public static string FormatNames(IReadOnlyCollection<string> names) =>
         PlainText.Shown(NameList.Format(names, MaxNames), 400);
 
-    private static IEnumerable<KeyValuePair<int, string>> ListMissing(StoredSchedule schedule, IReadOnlyList<GuestView> guests)
+    private static IEnumerable<KeyValuePair<int, string>> ListMissing(
+        StoredSchedule schedule,
+        IReadOnlyList<GuestView> guests
+    )
     {
         var vmids = guests.Select(guest => guest.Vmid).ToHashSet();
         return schedule.Selection.Where(guest => !vmids.Contains(guest.Key)).Take(MaxGuests);

@@ -51,7 +51,8 @@ internal sealed class SnapshotLimitScan(ScheduleStore store) : IHealthScanStep
         );
         scan.Recommendations[^1] = scan.Recommendations[^1] with { Proposals = listed.ConvertAll(CreateFix) };
 
-        string UpdateNames(string text) => GuestMentionFinder.UpdateNames(text, scan.Cluster, scan.StartedAt, _ => true);
+        string UpdateNames(string text) =>
+            GuestMentionFinder.UpdateNames(text, scan.Cluster, scan.StartedAt, _ => true);
 
         string Describe(StoredSchedule schedule) => UpdateNames(ScheduleService.Describe(schedule));
 

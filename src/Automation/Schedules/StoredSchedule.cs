@@ -56,7 +56,8 @@ internal sealed record StoredSchedule
         return this with
         {
             OwnerDeleted = OwnerDeleted || user == Owner,
-            PausedReason = PausedReason ?? $"The account of its {relation}, {user}, was deleted. Create the schedule again.",
+            PausedReason = PausedReason
+                ?? $"The account of its {relation}, {user}, was deleted. Create the schedule again.",
             Paused = Paused || NextRunAt is not null,
             NextRunAt = null,
         };

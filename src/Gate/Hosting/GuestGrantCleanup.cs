@@ -12,9 +12,10 @@ internal sealed class GuestGrantCleanup(ApiKeyStore keys) : IGuestData
     public async Task<IReadOnlyList<GuestDataItem>> DescribeAsync(
         GuestKey guest,
         CancellationToken cancellationToken
-    ) => (await keys.ListKeysAsync(cancellationToken)).Any(key => HasGrant(key, GetTarget(guest)))
-        ? [new("API key grants for this guest")]
-        : [];
+    ) =>
+        (await keys.ListKeysAsync(cancellationToken)).Any(key => HasGrant(key, GetTarget(guest)))
+            ? [new("API key grants for this guest")]
+            : [];
 
     public async Task<IEnumerable<GuestMention>> ListSettingsAsync(
         string cluster,

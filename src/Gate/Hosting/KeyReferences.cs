@@ -68,11 +68,16 @@ internal sealed class KeyReferences(ApiKeyStore keys, OAuthGrantStore apps, OAut
         var grants = permissions
             .Grants.Select(g => g with { Targets = [.. g.Targets.Where(t => t.Cluster != removed.Id)] })
             .Where(grant => grant.Targets.Count > 0);
-        return ApiKeyCallerFactory.Serialize(permissions with { Scope = scope ?? permissions.Scope, Grants = [.. grants] });
+        return ApiKeyCallerFactory.Serialize(
+            permissions with
+            {
+                Scope = scope ?? permissions.Scope,
+                Grants = [.. grants],
+            }
+        );
     }
 
-    private static AccessScope? GetScope(OAuthGrantRow app) =>
-        ApiKeyCallerFactory.GetPermissions(app.ToApiKey()).Scope;
+    private static AccessScope? GetScope(OAuthGrantRow app) => ApiKeyCallerFactory.GetPermissions(app.ToApiKey()).Scope;
 
     private static IEnumerable<ReferenceTarget> ListGranted(IReadOnlyList<Grant>? grants) =>
         (grants ?? [])

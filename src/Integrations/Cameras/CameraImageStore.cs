@@ -39,7 +39,13 @@ internal sealed class CameraImageStore(
                     DELETE FROM camera_pictures
                     WHERE id IN (SELECT id FROM camera_pictures ORDER BY at DESC LIMIT -1 OFFSET @max)
                     """,
-                    new { id, at = time.GetUtcNow(), jpeg = (object)jpeg, max = MaxImages }
+                    new
+                    {
+                        id,
+                        at = time.GetUtcNow(),
+                        jpeg = (object)jpeg,
+                        max = MaxImages,
+                    }
                 ),
             cancellationToken
         );

@@ -47,8 +47,10 @@ internal static class HomeApi
         read.MapGet("/presence", GetPresenceHistoryAsync)
             .ProducesProblem(503)
             .WithSummary("Lists recent arrivals and departures, newest first.");
-        api.MapGet("/settings", async (HomeSettingsService service, VersionHeaders versions, CancellationToken cancellationToken) =>
-                TypedResults.Ok(versions.SendETag(await service.GetAsync(cancellationToken)))
+        api.MapGet(
+                "/settings",
+                async (HomeSettingsService service, VersionHeaders versions, CancellationToken cancellationToken) =>
+                    TypedResults.Ok(versions.SendETag(await service.GetAsync(cancellationToken)))
             )
             .RequireAuthorization("operator")
             .ProducesProblem(503)
@@ -122,7 +124,10 @@ internal static class HomeApi
             ? error.ToProblem()
             : await GetConnectionViewAsync(service, versions);
 
-    private static async Task<Ok<HomeSetupView>> GetConnectionViewAsync(HomeSettingsService service, VersionHeaders versions)
+    private static async Task<Ok<HomeSetupView>> GetConnectionViewAsync(
+        HomeSettingsService service,
+        VersionHeaders versions
+    )
     {
         var view = (await service.GetAsync(CancellationToken.None)).Value;
         versions.SendETag(view.ConnectionVersion);

@@ -5,7 +5,11 @@ using Jarvis.Safety;
 namespace Jarvis.Integrations.Home;
 
 /// <summary>Shows and changes the exposed entities and the residents.</summary>
-internal sealed class HomeSettingsService(HomeSettingsStore store, HomeAssistantStateWorker stateWorker, EventLog events)
+internal sealed class HomeSettingsService(
+    HomeSettingsStore store,
+    HomeAssistantStateWorker stateWorker,
+    EventLog events
+)
 {
     private const int MaxSearchResults = 200;
 

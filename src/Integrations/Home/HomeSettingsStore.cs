@@ -76,7 +76,8 @@ internal sealed class HomeSettingsStore
                     Validate = stored => HomeSettingsValidator.Validate(stored.Settings),
                     IsEditable = true,
                 },
-                (provider, _) => new(provider.GetRequiredService<DemoSimulator>().Home is { } home ? FromDemo(home) : new())
+                (provider, _) =>
+                    new(provider.GetRequiredService<DemoSimulator>().Home is { } home ? FromDemo(home) : new())
             )
             .AddSingleton<HomeSettingsStore>();
 

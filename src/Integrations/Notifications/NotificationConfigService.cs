@@ -97,7 +97,10 @@ internal sealed class NotificationConfigService(
         long? version,
         string actor,
         CancellationToken cancellationToken
-    ) => await GetViewUnlessAsync(await editor.RemoveAsync(ChannelStore.FormatId(id), version, actor, cancellationToken));
+    ) =>
+        await GetViewUnlessAsync(
+            await editor.RemoveAsync(ChannelStore.FormatId(id), version, actor, cancellationToken)
+        );
 
     /// <summary>
     /// Sends a test message immediately, bypassing the outbox and quiet hours, and returns the service's response.
@@ -173,10 +176,7 @@ internal sealed class NotificationConfigService(
         return await GetViewAsync(CancellationToken.None);
     }
 
-    public async Task<Result<NotificationsView, ApiError>> SetHeartbeatAsync(
-        HeartbeatRequest request,
-        string actor
-    )
+    public async Task<Result<NotificationsView, ApiError>> SetHeartbeatAsync(HeartbeatRequest request, string actor)
     {
         if (request.Address is { } address && ExternalAddress.GetError(address, sendsSecret: false) is { } error)
         {

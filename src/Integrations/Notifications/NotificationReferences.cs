@@ -6,7 +6,8 @@ namespace Jarvis.Integrations.Notifications;
 
 /// <summary>The channels and clusters of the routing rules.</summary>
 internal sealed class NotificationReferences(ChannelStore store, LiveClusters clusters)
-    : IReferenceSource<NotificationSettings>, IReferenceLookup
+    : IReferenceSource<NotificationSettings>,
+        IReferenceLookup
 {
     public IReadOnlyList<ReferenceKind> Kinds => [ReferenceKind.Channel];
 

@@ -46,11 +46,7 @@ internal sealed class NotificationTools(MessagePublisher sender)
         }
 
         var headline = $"Send a notification {(channel is null ? "to all channels" : $"to {channel}")}";
-        var plan = new Plan
-        {
-            Summary = $"{headline}: {text}",
-            Headline = headline,
-        };
+        var plan = new Plan { Summary = $"{headline}: {text}", Headline = headline };
         return new(plan, (run, cancellationToken) =>
             SendAsync(text, channel, hasChannels: channels.Count > 0, run, cancellationToken)
         );

@@ -151,7 +151,13 @@ internal static class NotificationsApi
         CancellationToken cancellationToken
     )
     {
-        var saved = await configService.ChangeAsync(id, request, versions.IfMatch, GetUserName(user), cancellationToken);
+        var saved = await configService.ChangeAsync(
+            id,
+            request,
+            versions.IfMatch,
+            GetUserName(user),
+            cancellationToken
+        );
         if (saved.Value?.Channels.FirstOrDefault(channel => channel.Id == id) is { } changed)
         {
             versions.SendETag(changed.Version);
@@ -183,7 +189,12 @@ internal static class NotificationsApi
         CancellationToken cancellationToken
     )
     {
-        var saved = await configService.SaveSettingsAsync(settings, versions.IfMatch, GetUserName(user), cancellationToken);
+        var saved = await configService.SaveSettingsAsync(
+            settings,
+            versions.IfMatch,
+            GetUserName(user),
+            cancellationToken
+        );
         if (!saved.Failed)
         {
             versions.SendETag(saved.Value.SettingsVersion);

@@ -19,9 +19,8 @@ internal static class NotificationsSetup
             .Services.AddSingleton<ChannelHttpClient>()
             .AddSingleton<ChannelSecrets>()
             .AddSingleton<PushKeys>()
-            .AddConnections(
-                ChannelStore.Kind,
-                (services, channel) => ChannelStore.ListSecretFields(services.GetServices<NotificationChannel>(), channel)
+            .AddConnections(ChannelStore.Kind, (services, channel) =>
+                ChannelStore.ListSecretFields(services.GetServices<NotificationChannel>(), channel)
             )
             .AddDocuments(ChannelStore.StatusKind)
             .AddDocuments(NotificationSettingsDocument.Kind)

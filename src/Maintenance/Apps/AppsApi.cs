@@ -196,7 +196,10 @@ internal static class AppsApi
             versions.IfMatch,
             loaded => new StoredAppDiscovery(
                 cluster.Key,
-                entered with { LogsForViewers = request.LogsForViewers ?? loaded.Settings.LogsForViewers }
+                entered with
+                {
+                    LogsForViewers = request.LogsForViewers ?? loaded.Settings.LogsForViewers,
+                }
             ),
             cancellationToken
         );

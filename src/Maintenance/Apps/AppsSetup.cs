@@ -9,10 +9,8 @@ internal static class AppsSetup
 {
     public static void AddApps(this IHostApplicationBuilder builder) =>
         builder
-            .Services.AddDocuments(
-                AppDiscoveryStore.Kind,
-                (services, cluster) =>
-                    AppDiscoveryStore.CreateDefault(services.GetRequiredService<SimulatedHosts>(), cluster)
+            .Services.AddDocuments(AppDiscoveryStore.Kind, (services, cluster) =>
+                AppDiscoveryStore.CreateDefault(services.GetRequiredService<SimulatedHosts>(), cluster)
             )
             .AddClusterData<AppDiscoveryStore>()
             .AddSingleton<IIntegrationStatus>(s => s.GetRequiredService<AppDiscoveryStore>())

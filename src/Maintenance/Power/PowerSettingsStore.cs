@@ -20,7 +20,10 @@ internal sealed record PowerSettings(
 /// </summary>
 internal sealed class PowerSettingsStore(Documents<PowerSettings> documents) : IDelegatedAccess
 {
-    public static readonly DocumentKind<PowerSettings> Kind = new("power-settings", PowerSettingsJson.Default.PowerSettings)
+    public static readonly DocumentKind<PowerSettings> Kind = new(
+        "power-settings",
+        PowerSettingsJson.Default.PowerSettings
+    )
     {
         Id = settings => settings.Cluster,
         Default = cluster => new(cluster, new()),
@@ -61,7 +64,9 @@ internal sealed class PowerSettingsStore(Documents<PowerSettings> documents) : I
     public async Task<PowerSettings> UpdateAsync(string cluster, Func<PowerSettings, PowerSettings> change)
     {
         var current = await GetAsync(cluster, CancellationToken.None);
-        return change(current) == current ? current : (await documents.UpdateAsync(cluster, change, CancellationToken.None))!;
+        return change(current) == current
+            ? current
+            : (await documents.UpdateAsync(cluster, change, CancellationToken.None))!;
     }
 
     /// <summary>A later account with the same name must not revive the approval.</summary>

@@ -45,7 +45,10 @@ internal static class ProblemFactory
         var title = massCrash?.GetFacts<MassCrashFacts>() is { } facts
             ? facts.CreateTitle()
             : ProblemTitles.Create(snapshot, subject);
-        var fix = CreateFix(ProblemKind.GetAdvice(subject.Kind, subject.Target, evidence, incident?.NextStep), incident);
+        var fix = CreateFix(
+            ProblemKind.GetAdvice(subject.Kind, subject.Target, evidence, incident?.NextStep),
+            incident
+        );
         if (massCrash is not null)
         {
             fix = fix with { Offers = MassCrashOffer.Create(parts.Dependents, snapshot) };
@@ -70,9 +73,7 @@ internal static class ProblemFactory
             Cause = FindCause(subject.Kind, evidence, incident),
             ModelCause = incident?.ModelCause,
             Evidence = [.. evidence.Where(item => item.IsFact)],
-            FileSystems = subject.Kind is AlertKinds.Disk or AlertKinds.DiskForecast
-                ? ListFileSystems(items)
-                : null,
+            FileSystems = subject.Kind is AlertKinds.Disk or AlertKinds.DiskForecast ? ListFileSystems(items) : null,
             TaskId = Evidence.FindTaskId(evidence),
             Fix = subject.IsOpen ? ProblemRemedies.AddForAlerts(fix, subject, items, incident, snapshot?.View) : fix,
             Since = lead is null ? incident!.OpenedAt : alerts.Min(alert => alert.RaisedAt),

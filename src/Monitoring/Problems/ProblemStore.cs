@@ -13,7 +13,10 @@ internal sealed class ProblemStore(AppDb db) : IRecordOwner<Alert>
 {
     public const string Family = "problem";
 
-    private volatile ImmutableDictionary<string, ProblemRecord> _open = ImmutableDictionary<string, ProblemRecord>.Empty;
+    private volatile ImmutableDictionary<string, ProblemRecord> _open = ImmutableDictionary<
+        string,
+        ProblemRecord
+    >.Empty;
 
     public object Version => _open;
 

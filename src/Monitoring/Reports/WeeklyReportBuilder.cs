@@ -95,7 +95,13 @@ internal sealed class WeeklyReportBuilder(
         [
             .. groups
                 .Take(MaxTopRecommendations)
-                .Select(g => new WeeklyTopRecommendation(g.Title, g.Items[0].Summary, g.AffectedCount, g.Impact, g.Fix)),
+                .Select(g => new WeeklyTopRecommendation(
+                    g.Title,
+                    g.Items[0].Summary,
+                    g.AffectedCount,
+                    g.Impact,
+                    g.Fix
+                )),
         ];
 
     private async Task<WeeklyClusterReport> CreateAsync(
@@ -106,7 +112,10 @@ internal sealed class WeeklyReportBuilder(
     )
     {
         var (from, to, _) = period;
-        var recommendations = scans.ListCurrent().Where(recommendation => recommendation.Cluster == cluster.Key).ToList();
+        var recommendations = scans
+            .ListCurrent()
+            .Where(recommendation => recommendation.Cluster == cluster.Key)
+            .ToList();
         var lastScan = await scanReports.GetLatestAsync(cluster.Key, cancellationToken);
         var groups = Group(recommendations, from);
         var newProblems = problems

@@ -85,7 +85,9 @@ internal static class WeeklyReportText
         var lines = cluster.Nodes.Select(FormatAvailability);
         var unreachable = Durations.Format(TimeSpan.FromSeconds(cluster.UnreachableSeconds));
         return cluster.UnreachableSeconds > 0
-            ? lines.Prepend($"The cluster was unreachable for {unreachable}, which counts below only for nodes that were off.")
+            ? lines.Prepend(
+                $"The cluster was unreachable for {unreachable}, which counts below only for nodes that were off."
+            )
             : lines;
     }
 

@@ -65,8 +65,7 @@ internal static class PickersApi
             .For(cluster, CallerScope.Current)
             .ReadAsync(
                 CacheDuration,
-                client =>
-                    MigrationTargetReader.ReadAsync(new(cluster, guest, client), snapshots, cancellationToken),
+                client => MigrationTargetReader.ReadAsync(new(cluster, guest, client), snapshots, cancellationToken),
                 cancellationToken
             );
         return result.ToHttpResult();
@@ -192,13 +191,7 @@ internal static class PickersApi
                         .OrderBy(t => t.Section != "system")
                         .ThenBy(t => t.Template, StringComparer.Ordinal)
                         .Take(MaxTemplates)
-                        .Select(t => new DownloadableTemplate(
-                            t.Template,
-                            t.Package,
-                            t.Version,
-                            t.Section,
-                            t.Headline
-                        )),
+                        .Select(t => new DownloadableTemplate(t.Template, t.Package, t.Version, t.Section, t.Headline)),
                 ]),
                 cancellationToken
             );

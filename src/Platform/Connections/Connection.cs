@@ -33,7 +33,8 @@ internal sealed class Connection<T>(T settings, long version, IReadOnlyDictionar
     /// <exception cref="SecretUnavailableException">The secret cannot be decrypted.</exception>
     public string? GetSecret(string name) =>
         HasSecret(name)
-            ? FindSecret(name) ?? throw new SecretUnavailableException($"Cannot decrypt the stored {name}. Enter it again.")
+            ? FindSecret(name)
+                ?? throw new SecretUnavailableException($"Cannot decrypt the stored {name}. Enter it again.")
             : null;
 
     /// <summary>A key that cannot be decrypted gives a source that fails, so that no request is sent without it.</summary>

@@ -83,14 +83,23 @@ internal abstract class ConnectionEditor<TRequest, T, TTest>(ConnectionStore<T> 
     }
 
     /// <summary>Tests a form without saving it. The rules for stored secrets are those of a save.</summary>
-    public async Task<Result<TTest, ApiError>> TestFormAsync(string? id, TRequest request, CancellationToken cancellationToken)
+    public async Task<Result<TTest, ApiError>> TestFormAsync(
+        string? id,
+        TRequest request,
+        CancellationToken cancellationToken
+    )
     {
         var prepared = Prepare(id, request, id is null ? null : store.FindIntact(id), version: null);
         return prepared.Failed ? prepared.Error : await TestAsync(prepared.Value, cancellationToken);
     }
 
     /// <summary>Deletes a connection and its secrets. Returns the error, or null.</summary>
-    public async Task<ApiError?> RemoveAsync(string id, long? version, string actor, CancellationToken cancellationToken)
+    public async Task<ApiError?> RemoveAsync(
+        string id,
+        long? version,
+        string actor,
+        CancellationToken cancellationToken
+    )
     {
         using var editing = await _lock.AcquireAsync(cancellationToken);
         if (CheckEditable(id) is { } refusal)
@@ -243,7 +252,11 @@ internal abstract class ConnectionEditor<TRequest, T, TTest>(ConnectionStore<T> 
         // Since the form was loaded, someone else has changed the secret's destination, or the secret itself.
         bool IsStale(string name, string secret) =>
             GetDestination(requested.Value, name) != GetDestination(settings, name)
-            || (previous?.Secrets.GetValueOrDefault(name) is { } stored && stored.Version > version && stored.Value != secret);
+            || (
+                previous?.Secrets.GetValueOrDefault(name) is { } stored
+                && stored.Version > version
+                && stored.Value != secret
+            );
     }
 
     private string? GetDestination(T settings, string name) => store.Kind.FindField(settings, name)?.Destination;
@@ -266,7 +279,9 @@ internal abstract class ConnectionEditor<TRequest, T, TTest>(ConnectionStore<T> 
             return await store.Documents.Db.WriteAsync<Result<Connection<T>, ApiError>>(
                 database =>
                 {
-                    if (store.Documents.CheckVersion(database, change.Id, change.Previous?.Version ?? 0) is { } conflict)
+                    if (
+                        store.Documents.CheckVersion(database, change.Id, change.Previous?.Version ?? 0) is { } conflict
+                    )
                     {
                         return conflict;
                     }

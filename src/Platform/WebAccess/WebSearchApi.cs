@@ -49,7 +49,9 @@ internal static class WebSearchApi
             .RequireAuthorization("admin")
             .AddEndpointFilter(new StorageErrorFilter("the web search settings"))
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
-        api.MapGet("/", (WebSearchEditor editor, VersionHeaders versions) => TypedResults.Ok(versions.SendETag(editor.Get())))
+        api.MapGet("/", (WebSearchEditor editor, VersionHeaders versions) =>
+                TypedResults.Ok(versions.SendETag(editor.Get()))
+            )
             .WithSummary("Gets the search engine and its status.");
         var write = api.MapGroup("").ProducesProblem(409).ProducesProblem(503);
         write

@@ -8,11 +8,7 @@ namespace Jarvis.Platform.WebAccess;
 
 /// <summary>The tool that searches the web. Its output is untrusted text.</summary>
 [RequiresIntegration(Integration.WebSearch)]
-internal sealed class WebSearchTools(
-    SearchEngineProvider provider,
-    WebSearchClient search,
-    WebExfiltrationGuard guard
-)
+internal sealed class WebSearchTools(SearchEngineProvider provider, WebSearchClient search, WebExfiltrationGuard guard)
 {
     [
         Tool(Tier.Green, Scope = ScopeAccess.AnyScope),

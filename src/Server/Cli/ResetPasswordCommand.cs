@@ -43,9 +43,7 @@ internal static class ResetPasswordCommand
                 + $"server prints at startup.";
         }
 
-        await args.Console.Output.WriteLineAsync(
-            $"Changed the password of {user} and ended the account's sessions."
-        );
+        await args.Console.Output.WriteLineAsync($"Changed the password of {user} and ended the account's sessions.");
         if (revoked.Count > 0)
         {
             await args.Console.Output.WriteLineAsync($"Revoked {Credential.Describe(revoked)}.");

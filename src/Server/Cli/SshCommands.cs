@@ -39,7 +39,10 @@ internal static class SshCommands
 
                 if (OfflineAppDb.NeedsMigration(data))
                 {
-                    return await FailAsync(args, $"{data.Path} has the format of an earlier release. Start the server once.");
+                    return await FailAsync(
+                        args,
+                        $"{data.Path} has the format of an earlier release. Start the server once."
+                    );
                 }
 
                 var input = new char[MaxInputLength];
@@ -98,7 +101,8 @@ internal static class SshCommands
         {
             return await FailAsync(args, $"a server is using {data.Path}. Stop it, or use Settings → SSH.");
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or DbException or SchemaTooNewException)
+        catch (Exception e)
+            when (e is IOException or UnauthorizedAccessException or DbException or SchemaTooNewException)
         {
             return await FailAsync(args, e.Message);
         }

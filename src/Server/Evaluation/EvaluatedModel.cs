@@ -71,7 +71,10 @@ internal sealed class EvaluatedModel : IAsyncDisposable
 
             // A provider list always includes the stored models, so they are deleted from the copy.
             var models = host.Services.GetRequiredService<Documents<ModelSettings>>();
-            await database.WriteAsync(connection => models.DeleteAll(connection, DocumentFilter.All), cancellationToken);
+            await database.WriteAsync(
+                connection => models.DeleteAll(connection, DocumentFilter.All),
+                cancellationToken
+            );
 
             return new(host, provider);
         }

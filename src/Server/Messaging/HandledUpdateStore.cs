@@ -18,7 +18,10 @@ internal sealed class HandledUpdateStore(AppDb db, TimeProvider time)
             connection =>
             {
                 var now = time.GetUtcNow();
-                connection.Execute("DELETE FROM messenger_updates WHERE received_at < @cutoff", new { cutoff = now - Retention });
+                connection.Execute(
+                    "DELETE FROM messenger_updates WHERE received_at < @cutoff",
+                    new { cutoff = now - Retention }
+                );
                 var inserted = connection.Execute(
                     "INSERT INTO messenger_updates (id, received_at) VALUES (@updateId, @now) ON CONFLICT DO NOTHING",
                     new { updateId, now }

@@ -4,8 +4,11 @@ using Jarvis.Platform.Core;
 namespace Jarvis.Server.Messaging;
 
 /// <summary>The channel that holds the bot of the two-way chat.</summary>
-internal sealed class MessengerReferences(Documents<MessengerSettings> store, MessengerSettingsEditor editor, ChannelStore channels)
-    : IReferenceSource
+internal sealed class MessengerReferences(
+    Documents<MessengerSettings> store,
+    MessengerSettingsEditor editor,
+    ChannelStore channels
+) : IReferenceSource
 {
     public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken)
     {

@@ -11,7 +11,13 @@ namespace Jarvis.Server.Messaging;
 /// <param name="AllowRedApprovals">Whether linked operators can approve RED actions.</param>
 /// <param name="BotKey">The bot and server that the channel had when the chat was turned on.</param>
 /// <param name="BotName">The name of that bot.</param>
-internal sealed record MessengerSettings(bool Enabled, long? ChannelId, bool AllowRedApprovals, string BotKey, string BotName)
+internal sealed record MessengerSettings(
+    bool Enabled,
+    long? ChannelId,
+    bool AllowRedApprovals,
+    string BotKey,
+    string BotName
+)
 {
     public static readonly MessengerSettings Off = new(false, null, false, "", "");
 

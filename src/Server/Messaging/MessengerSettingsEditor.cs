@@ -82,9 +82,14 @@ internal sealed class MessengerSettingsEditor(
     // accept another bot.
     protected override bool NeedsTest(Draft draft) => draft.Request.Enabled && draft.Settings.Enabled;
 
-    protected override async Task<Result<BotIdentity, ApiError>> TestAsync(Draft draft, CancellationToken cancellationToken)
+    protected override async Task<Result<BotIdentity, ApiError>> TestAsync(
+        Draft draft,
+        CancellationToken cancellationToken
+    )
     {
-        var channel = (await channels.ReadAsync(cancellationToken)).FirstOrDefault(c => c.Id == draft.Settings.ChannelId);
+        var channel = (await channels.ReadAsync(cancellationToken)).FirstOrDefault(c =>
+            c.Id == draft.Settings.ChannelId
+        );
         if (channel is null || connection.FindMessenger(channel) is not { } messenger)
         {
             return ApiError.BadRequest(

@@ -60,7 +60,10 @@ internal sealed class AccessUpgrade(
             var wasChosen = !values.Contains(null) || values.Contains(false);
             await discovery.UpdateAsync(
                 row.Cluster,
-                stored => stored.LogsWereOpen ? new(stored.Cluster, stored.Settings with { LogsForViewers = wasChosen }) : stored,
+                stored =>
+                    stored.LogsWereOpen
+                        ? new(stored.Cluster, stored.Settings with { LogsForViewers = wasChosen })
+                        : stored,
                 cancellationToken
             );
         }

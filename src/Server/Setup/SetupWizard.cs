@@ -50,7 +50,8 @@ internal sealed class SetupWizard(
     public async Task FinishAsync(CurrentUser user, CancellationToken cancellationToken)
     {
         await completions.Db.WriteAsync(
-            connection => completions.Save(connection, completions.Find(connection) ?? new(time.GetUtcNow(), user.Name)),
+            connection =>
+                completions.Save(connection, completions.Find(connection) ?? new(time.GetUtcNow(), user.Name)),
             cancellationToken
         );
         recoveryKey.StartReminder();

@@ -95,13 +95,8 @@ public sealed class MissingScopeTests
     [Fact]
     public async Task A_command_runs_without_a_restriction()
     {
-        var command = new CommandDefinition(
-            "probe",
-            "",
-            "",
-            [],
-            0,
-            (_, _) => Task.FromResult(AmbientScope.Current is null ? 0 : 1)
+        var command = new CommandDefinition("probe", "", "", [], 0, (_, _) =>
+            Task.FromResult(AmbientScope.Current is null ? 0 : 1)
         );
         var console = new CommandConsole(() => null, TextWriter.Null, TextWriter.Null);
         var arguments = new ParsedArguments([], new Dictionary<string, string>(), [], console);

@@ -91,15 +91,22 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     ) =>
         db.ReadAsync<IReadOnlyList<ChatSession>>(
             connection =>
-                connection.Query<ChatSession>(
-                    """
-                    SELECT id, title, started_at, used_at FROM chats
-                    WHERE person = @userName AND (@pattern IS NULL OR title LIKE @pattern ESCAPE '\'
-                        OR EXISTS (SELECT 1 FROM chat_lines WHERE chat = chats.id AND text LIKE @pattern ESCAPE '\'))
-                    ORDER BY used_at DESC, id DESC LIMIT @limit
-                    """,
-                    new { userName, pattern = ToLikePattern(searchText), limit = MaxConversationsPerUser }
-                ).ToList(),
+                connection
+                    .Query<ChatSession>(
+                        """
+                        SELECT id, title, started_at, used_at FROM chats
+                        WHERE person = @userName AND (@pattern IS NULL OR title LIKE @pattern ESCAPE '\'
+                            OR EXISTS (SELECT 1 FROM chat_lines WHERE chat = chats.id AND text LIKE @pattern ESCAPE '\'))
+                        ORDER BY used_at DESC, id DESC LIMIT @limit
+                        """,
+                        new
+                        {
+                            userName,
+                            pattern = ToLikePattern(searchText),
+                            limit = MaxConversationsPerUser,
+                        }
+                    )
+                    .ToList(),
             cancellationToken
         );
 
@@ -151,7 +158,12 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
                     SELECT number, role, provider, messages FROM chat_lines
                     WHERE chat = @id AND number > @SummaryLine ORDER BY number DESC LIMIT @limit
                     """,
-                    new { id, chat.SummaryLine, limit = MaxLines }
+                    new
+                    {
+                        id,
+                        chat.SummaryLine,
+                        limit = MaxLines,
+                    }
                 );
                 List<HistoryLine> lines = [.. rows.Select(ToHistoryLine).Reverse()];
                 var lastOmitted = lines.Count < MaxLines ? chat.SummaryLine : lines[0].Number - 1;
@@ -172,7 +184,12 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
             connection =>
                 connection.Execute(
                     "UPDATE chats SET summary = @summary, summary_line = @line WHERE id = @id AND summary_line < @line",
-                    new { id, line, summary }
+                    new
+                    {
+                        id,
+                        line,
+                        summary,
+                    }
                 ),
             cancellationToken
         );
@@ -244,37 +261,36 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     ) =>
         db.ReadAsync<IReadOnlyList<UnprocessedConversation>>(
             connection =>
-                connection.Query<UnprocessedConversation>(
-                    """
-                    SELECT id, person AS user_name, tainted, last_line
-                    FROM (SELECT *, coalesce((SELECT max(number) FROM chat_lines WHERE chat = chats.id), 0) AS last_line FROM chats)
-                    WHERE last_line > noted AND (used_at <= @idleSince OR last_line - noted >= @lineThreshold)
-                    ORDER BY used_at DESC LIMIT @limit
-                    """,
-                    new { idleSince, lineThreshold, limit = MaxUnprocessed }
-                ).ToList(),
+                connection
+                    .Query<UnprocessedConversation>(
+                        """
+                        SELECT id, person AS user_name, tainted, last_line
+                        FROM (SELECT *, coalesce((SELECT max(number) FROM chat_lines WHERE chat = chats.id), 0) AS last_line FROM chats)
+                        WHERE last_line > noted AND (used_at <= @idleSince OR last_line - noted >= @lineThreshold)
+                        ORDER BY used_at DESC LIMIT @limit
+                        """,
+                        new
+                        {
+                            idleSince,
+                            lineThreshold,
+                            limit = MaxUnprocessed,
+                        }
+                    )
+                    .ToList(),
             cancellationToken
         );
 
     /// <summary>Records that memory extraction has processed the conversation up to this line.</summary>
     public Task MarkProcessedAsync(string id, int line, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
-                connection.Execute(
-                    "UPDATE chats SET noted = @line WHERE id = @id",
-                    new { id, line }
-                ),
+            connection => connection.Execute("UPDATE chats SET noted = @line WHERE id = @id", new { id, line }),
             cancellationToken
         );
 
     /// <summary>Permanently marks the conversation as containing untrusted text.</summary>
     public Task MarkTaintedAsync(string id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
-                connection.Execute(
-                    "UPDATE chats SET tainted = 1 WHERE id = @id",
-                    new { id }
-                ),
+            connection => connection.Execute("UPDATE chats SET tainted = 1 WHERE id = @id", new { id }),
             cancellationToken
         );
 
@@ -319,7 +335,12 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
             connection =>
                 connection.Execute(
                     "UPDATE chats SET title = @title WHERE id = @id AND person = @userName",
-                    new { id, userName, title = ToTitle(title) }
+                    new
+                    {
+                        id,
+                        userName,
+                        title = ToTitle(title),
+                    }
                 ) > 0,
             cancellationToken
         );
@@ -332,10 +353,9 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     public Task<IReadOnlyList<string>> GetActiveUsersAsync(DateTimeOffset since, CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<string>>(
             connection =>
-                connection.Query<string>(
-                    "SELECT DISTINCT person FROM chats WHERE used_at >= @since",
-                    new { since }
-                ).ToList(),
+                connection
+                    .Query<string>("SELECT DISTINCT person FROM chats WHERE used_at >= @since", new { since })
+                    .ToList(),
             cancellationToken
         );
 
@@ -361,7 +381,13 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
                 );
                 connection.Execute(
                     "INSERT INTO chats (id, person, title, started_at, used_at) VALUES (@id, @userName, @title, @now, @now)",
-                    new { id, userName, title, now }
+                    new
+                    {
+                        id,
+                        userName,
+                        title,
+                        now,
+                    }
                 );
                 return id;
             },
@@ -391,7 +417,17 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
                         VALUES (@id, (SELECT coalesce(max(number), 0) + 1 FROM chat_lines WHERE chat = @id),
                             @Role, @Text, @now, @Provider, @Tools, @Messages, @Details)
                         """,
-                        new { id, row.Role, row.Text, now, row.Provider, row.Tools, row.Messages, row.Details }
+                        new
+                        {
+                            id,
+                            row.Role,
+                            row.Text,
+                            now,
+                            row.Provider,
+                            row.Tools,
+                            row.Messages,
+                            row.Details,
+                        }
                     );
                 }
             },
@@ -402,7 +438,8 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     /// <summary>Returns false if the user has no such conversation.</summary>
     public Task<bool> DeleteAsync(string userName, string id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection => connection.Execute("DELETE FROM chats WHERE id = @id AND person = @userName", new { id, userName }) > 0,
+            connection =>
+                connection.Execute("DELETE FROM chats WHERE id = @id AND person = @userName", new { id, userName }) > 0,
             cancellationToken
         );
 
@@ -444,7 +481,9 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
             line.Role,
             line.Text,
             line.Provider,
-            line.Tools.Count == 0 ? null : JsonSerializer.Serialize(line.Tools, AgentJson.Default.IReadOnlyListChatToolLine),
+            line.Tools.Count == 0
+                ? null
+                : JsonSerializer.Serialize(line.Tools, AgentJson.Default.IReadOnlyListChatToolLine),
             JsonSerializer.Serialize(line.Messages, AIJsonUtilities.DefaultOptions),
             line.Details is null ? null : JsonSerializer.Serialize(line.Details, AgentJson.Default.ChatDetails)
         );

@@ -22,7 +22,8 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     private const string EntryColumns = "id, tier, text, source, confidence, tainted, proposed, at, expires_at";
 
     /// <summary>Matches a user's memories that are neither deleted nor expired.</summary>
-    private const string IsActive = "person = @userName AND forgotten_at IS NULL AND (expires_at IS NULL OR expires_at > @now)";
+    private const string IsActive =
+        "person = @userName AND forgotten_at IS NULL AND (expires_at IS NULL OR expires_at > @now)";
 
     /// <summary>How long a memory that the user deleted can be restored.</summary>
     public static readonly TimeSpan RestoreWindow = TimeSpan.FromDays(1);
@@ -54,13 +55,20 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     ) =>
         db.ReadAsync(
             connection =>
-                connection.Query<long>(
-                    """
-                    SELECT id FROM memories WHERE person = @userName AND tier = @tier
-                        AND NOT EXISTS (SELECT 1 FROM chat_lines WHERE chat = memories.about AND provider = @provider)
-                    """,
-                    new { userName, tier = MemoryTier.Conversation, provider }
-                ).ToList(),
+                connection
+                    .Query<long>(
+                        """
+                        SELECT id FROM memories WHERE person = @userName AND tier = @tier
+                            AND NOT EXISTS (SELECT 1 FROM chat_lines WHERE chat = memories.about AND provider = @provider)
+                        """,
+                        new
+                        {
+                            userName,
+                            tier = MemoryTier.Conversation,
+                            provider,
+                        }
+                    )
+                    .ToList(),
             cancellationToken
         );
 
@@ -80,7 +88,12 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
                 {
                     connection.Execute(
                         "DELETE FROM memories WHERE person = @UserName AND tier = @Tier AND about = @key",
-                        new { memory.UserName, memory.Tier, key }
+                        new
+                        {
+                            memory.UserName,
+                            memory.Tier,
+                            key,
+                        }
                     );
                 }
                 else if (FindDuplicate(connection, memory, text, now) is { } duplicate)
@@ -93,7 +106,13 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
 
                     connection.Execute(
                         "UPDATE memories SET tainted = @Tainted, source = @Source, confidence = @Confidence WHERE id = @Id",
-                        new { duplicate.Id, memory.Tainted, memory.Source, memory.Confidence }
+                        new
+                        {
+                            duplicate.Id,
+                            memory.Tainted,
+                            memory.Source,
+                            memory.Confidence,
+                        }
                     );
                     return Accept(connection, duplicate.Id);
                 }
@@ -134,13 +153,21 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     ) =>
         db.ReadAsync<IReadOnlyList<MemoryEntry>>(
             connection =>
-                connection.Query<MemoryEntry>(
-                    $"""
-                    SELECT {EntryColumns} FROM memories WHERE {IsActive} AND (@tier IS NULL OR tier = @tier)
-                    ORDER BY proposed DESC, at DESC, id DESC LIMIT @limit
-                    """,
-                    new { userName, now = time.GetUtcNow(), tier = (int?)tier, limit }
-                ).ToList(),
+                connection
+                    .Query<MemoryEntry>(
+                        $"""
+                        SELECT {EntryColumns} FROM memories WHERE {IsActive} AND (@tier IS NULL OR tier = @tier)
+                        ORDER BY proposed DESC, at DESC, id DESC LIMIT @limit
+                        """,
+                        new
+                        {
+                            userName,
+                            now = time.GetUtcNow(),
+                            tier = (int?)tier,
+                            limit,
+                        }
+                    )
+                    .ToList(),
             cancellationToken
         );
 
@@ -180,7 +207,12 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
 
                 connection.Execute(
                     "UPDATE memories SET text = @text, vector = NULL, at = @now, confidence = 1 WHERE id = @id",
-                    new { id, text = ValidateText(text, memory.Tier), now = time.GetUtcNow() }
+                    new
+                    {
+                        id,
+                        text = ValidateText(text, memory.Tier),
+                        now = time.GetUtcNow(),
+                    }
                 );
                 return Accept(connection, id);
             },
@@ -209,7 +241,12 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
             connection =>
                 connection.Execute(
                     $"UPDATE memories SET forgotten_at = @now WHERE id = @id AND {IsActive}",
-                    new { id, userName, now = time.GetUtcNow() }
+                    new
+                    {
+                        id,
+                        userName,
+                        now = time.GetUtcNow(),
+                    }
                 ) > 0,
             cancellationToken
         );
@@ -220,7 +257,12 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
             connection =>
                 connection.Execute(
                     "UPDATE memories SET forgotten_at = NULL WHERE id = @id AND person = @userName AND forgotten_at > @cutoff",
-                    new { id, userName, cutoff = time.GetUtcNow() - RestoreWindow }
+                    new
+                    {
+                        id,
+                        userName,
+                        cutoff = time.GetUtcNow() - RestoreWindow,
+                    }
                 ) > 0,
             cancellationToken
         );
@@ -239,7 +281,10 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
             {
                 var now = time.GetUtcNow();
                 var cutoff = now - RestoreWindow;
-                connection.Execute("DELETE FROM memories WHERE expires_at <= @now OR forgotten_at <= @cutoff", new { now, cutoff });
+                connection.Execute(
+                    "DELETE FROM memories WHERE expires_at <= @now OR forgotten_at <= @cutoff",
+                    new { now, cutoff }
+                );
             },
             cancellationToken
         );
@@ -322,7 +367,12 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
                     var bytes = MemoryMarshal.AsBytes(vector.AsSpan()).ToArray();
                     connection.Execute(
                         "UPDATE memories SET vector = @bytes WHERE id = @id AND text = @text",
-                        new { id, text, bytes = (object)bytes }
+                        new
+                        {
+                            id,
+                            text,
+                            bytes = (object)bytes,
+                        }
                     );
                 }
             },
@@ -366,14 +416,30 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     private MemoryEntry? FindActive(SqliteConnection connection, string userName, long id) =>
         connection.QueryFirstOrDefault<MemoryEntry>(
             $"SELECT {EntryColumns} FROM memories WHERE id = @id AND {IsActive}",
-            new { id, userName, now = time.GetUtcNow() }
+            new
+            {
+                id,
+                userName,
+                now = time.GetUtcNow(),
+            }
         );
 
-    private static MemoryEntry? FindDuplicate(SqliteConnection connection, NewMemory memory, string text, DateTimeOffset now) =>
+    private static MemoryEntry? FindDuplicate(
+        SqliteConnection connection,
+        NewMemory memory,
+        string text,
+        DateTimeOffset now
+    ) =>
         memory.Tier is MemoryTier.Semantic
             ? connection.QueryFirstOrDefault<MemoryEntry>(
                 $"SELECT {EntryColumns} FROM memories WHERE {IsActive} AND tier = @Tier AND text COLLATE NOCASE = @text ORDER BY id",
-                new { userName = memory.UserName, now, memory.Tier, text }
+                new
+                {
+                    userName = memory.UserName,
+                    now,
+                    memory.Tier,
+                    text,
+                }
             )
             : null;
 
@@ -397,7 +463,14 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
                 SELECT id FROM memories WHERE {IsActive} AND tier = @Tier AND proposed = @proposed
                 ORDER BY id DESC LIMIT -1 OFFSET @kept
                 """,
-                new { userName = memory.UserName, now, memory.Tier, proposed, kept = limit - 1 }
+                new
+                {
+                    userName = memory.UserName,
+                    now,
+                    memory.Tier,
+                    proposed,
+                    kept = limit - 1,
+                }
             )
             .ToList();
         if (excess.Count > 0 && memory.Tier is MemoryTier.Semantic && !proposed)
@@ -414,14 +487,26 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     }
 
     private static List<long> SearchIndex(SqliteConnection connection, string expression) =>
-        connection.Query<long>("SELECT rowid FROM memory_words WHERE memory_words MATCH @expression", new { expression }).ToList();
+        connection
+            .Query<long>("SELECT rowid FROM memory_words WHERE memory_words MATCH @expression", new { expression })
+            .ToList();
 
     private static MemoryEntry Load(SqliteConnection connection, long id) =>
         connection.QuerySingle<MemoryEntry>($"SELECT {EntryColumns} FROM memories WHERE id = @id", new { id });
 
     private static EmbeddedMemory ToEmbeddedMemory(EmbeddedMemoryRow row) =>
         new(
-            new(row.Id, row.Tier, row.Text, row.Source, row.Confidence, row.Tainted, row.Proposed, row.At, row.ExpiresAt),
+            new(
+                row.Id,
+                row.Tier,
+                row.Text,
+                row.Source,
+                row.Confidence,
+                row.Tainted,
+                row.Proposed,
+                row.At,
+                row.ExpiresAt
+            ),
             row.Vector is null ? null : MemoryMarshal.Cast<byte, float>(row.Vector).ToArray()
         );
 }

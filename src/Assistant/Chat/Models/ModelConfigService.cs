@@ -159,7 +159,10 @@ internal sealed class ModelConfigService(
             return CapDefinedInConfiguration("Agent:MonthlyUsd");
         }
 
-        if (await spendLedger.SetCapsAsync(request.DailyUsd, request.MonthlyUsd, version, cancellationToken) is { } error)
+        if (
+            await spendLedger.SetCapsAsync(request.DailyUsd, request.MonthlyUsd, version, cancellationToken) is
+            { } error
+        )
         {
             return error;
         }

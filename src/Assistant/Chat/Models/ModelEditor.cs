@@ -202,7 +202,8 @@ internal sealed class ModelEditor(
     }
 
     private ApiError? CheckNotConfigured(string name) =>
-        providerList.Configured.FirstOrDefault(p => p.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } model
+        providerList.Configured.FirstOrDefault(p => p.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
+            is { } model
             ? ApiError.Conflict(
                 "MODEL_CONFIGURED",
                 $"{model.Name} is defined in the configuration. Change or remove it there."

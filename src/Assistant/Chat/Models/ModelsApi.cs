@@ -99,7 +99,10 @@ internal static class ModelsApi
     )
     {
         var saved = await service.SaveAsync(name, request, versions.IfMatch, GetUserName(user), cancellationToken);
-        if (saved.Value?.Models.FirstOrDefault(m => m.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } model)
+        if (
+            saved.Value?.Models.FirstOrDefault(m => m.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is
+            { } model
+        )
         {
             versions.SendETag(model.Version);
         }

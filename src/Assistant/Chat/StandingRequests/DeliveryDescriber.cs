@@ -7,11 +7,7 @@ namespace Jarvis.Assistant.Chat;
 /// <summary>Says where a reminder or report will appear.</summary>
 internal sealed class DeliveryDescriber(PersonalMessagePublisher publisher)
 {
-    public async Task<string> DescribeAsync(
-        StandingRequest request,
-        Caller caller,
-        CancellationToken cancellationToken
-    )
+    public async Task<string> DescribeAsync(StandingRequest request, Caller caller, CancellationToken cancellationToken)
     {
         var isReminder = request.Kind is StandingRequestKind.Reminder;
         var channels = await publisher.ListChannelNamesAsync(

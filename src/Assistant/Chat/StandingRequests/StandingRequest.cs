@@ -61,12 +61,7 @@ internal sealed record StandingRequest
             _ => StandingRequestKind.Reminder,
         };
 
-    public static StandingRequest CreateReminder(
-        string owner,
-        string text,
-        DateTimeOffset at,
-        DateTimeOffset now
-    ) =>
+    public static StandingRequest CreateReminder(string owner, string text, DateTimeOffset at, DateTimeOffset now) =>
         new()
         {
             UserName = owner,

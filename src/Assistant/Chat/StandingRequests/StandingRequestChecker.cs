@@ -99,7 +99,8 @@ internal sealed class StandingRequestChecker(
         return request with
         {
             NextRunAt = hasNext ? next : null,
-            PendingReport = $"Scheduled report: {DisplayFormat.Capitalize(request.Question!).TrimEnd('.', '?')}.{ending}",
+            PendingReport =
+                $"Scheduled report: {DisplayFormat.Capitalize(request.Question!).TrimEnd('.', '?')}.{ending}",
         };
     }
 

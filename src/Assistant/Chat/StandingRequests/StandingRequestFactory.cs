@@ -55,7 +55,8 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
         return check.Request with
         {
             ObservationsJson = check.Seen.ToJson(),
-            Description = check.Describe() + (request.Question is null ? "" : $", and then answer “{request.Question}”"),
+            Description =
+                check.Describe() + (request.Question is null ? "" : $", and then answer “{request.Question}”"),
         };
     }
 

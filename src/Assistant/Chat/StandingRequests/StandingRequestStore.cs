@@ -14,7 +14,10 @@ internal sealed class StandingRequestStore(Documents<StandingRequest> requests) 
     internal const int MaxRequestsPerUser = 20;
     internal const int MaxRemindersPerUser = 100;
 
-    public static readonly DocumentKind<StandingRequest> Kind = new("standing-request", AgentJson.Default.StandingRequest)
+    public static readonly DocumentKind<StandingRequest> Kind = new(
+        "standing-request",
+        AgentJson.Default.StandingRequest
+    )
     {
         Id = request => FormatId(request.Id),
         Owner = request => request.UserName,
@@ -30,7 +33,10 @@ internal sealed class StandingRequestStore(Documents<StandingRequest> requests) 
             {
                 var similar = requests.List(connection).FindAll(other => IsReminder(other) == IsReminder(request));
                 var maxPerUser = IsReminder(request) ? MaxRemindersPerUser : MaxRequestsPerUser;
-                if (similar.Count >= MaxRequests || similar.Count(other => other.UserName == request.UserName) >= maxPerUser)
+                if (
+                    similar.Count >= MaxRequests
+                    || similar.Count(other => other.UserName == request.UserName) >= maxPerUser
+                )
                 {
                     return null;
                 }
@@ -75,7 +81,11 @@ internal sealed class StandingRequestStore(Documents<StandingRequest> requests) 
         );
 
     public Task SetConversationAsync(long id, string conversation, CancellationToken cancellationToken) =>
-        requests.UpdateAsync(FormatId(id), request => request with { ConversationId = conversation }, cancellationToken);
+        requests.UpdateAsync(
+            FormatId(id),
+            request => request with { ConversationId = conversation },
+            cancellationToken
+        );
 
     /// <summary>Records that the pending report was delivered, which ends a request without a further run.</summary>
     public Task CompleteReportAsync(long id, CancellationToken cancellationToken) =>

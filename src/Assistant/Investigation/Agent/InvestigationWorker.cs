@@ -182,7 +182,10 @@ internal sealed partial class InvestigationWorker(
 
         try
         {
-            await store.SaveAsync(StoredInvestigation.Create(run.Id, run.Subject.Cluster, run.Result), cancellationToken);
+            await store.SaveAsync(
+                StoredInvestigation.Create(run.Id, run.Subject.Cluster, run.Result),
+                cancellationToken
+            );
         }
         catch (DbException e)
         {

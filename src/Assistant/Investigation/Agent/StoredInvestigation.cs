@@ -8,7 +8,10 @@ internal sealed record StoredInvestigation(string Id, string Cluster, Investigat
     [Limit("Stored investigations per cluster")]
     private const int MaxInvestigations = 500;
 
-    public static readonly DocumentKind<StoredInvestigation> Kind = new("investigation", InvestigationJson.Default.StoredInvestigation)
+    public static readonly DocumentKind<StoredInvestigation> Kind = new(
+        "investigation",
+        InvestigationJson.Default.StoredInvestigation
+    )
     {
         Id = investigation => investigation.Id,
         IsCached = false,

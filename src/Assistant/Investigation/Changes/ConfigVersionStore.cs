@@ -24,7 +24,12 @@ internal sealed class ConfigVersionStore(AppDb db) : IGuestData
             connection =>
                 connection.QueryFirstOrDefault<ConfigVersionRow>(
                     $"SELECT * FROM config_versions WHERE {IsSubject} ORDER BY id DESC LIMIT 1",
-                    new { Cluster = cluster, subject.Kind, subject.Name }
+                    new
+                    {
+                        Cluster = cluster,
+                        subject.Kind,
+                        subject.Name,
+                    }
                 ),
             cancellationToken
         );
@@ -48,10 +53,17 @@ internal sealed class ConfigVersionStore(AppDb db) : IGuestData
     ) =>
         db.ReadAsync(
             connection =>
-                connection.QueryFirstOrDefault<ConfigVersionRow>(
-                    $"SELECT * FROM config_versions WHERE {IsSubject} ORDER BY id LIMIT 1",
-                    new { Cluster = cluster, subject.Kind, subject.Name }
-                )?.At,
+                connection
+                    .QueryFirstOrDefault<ConfigVersionRow>(
+                        $"SELECT * FROM config_versions WHERE {IsSubject} ORDER BY id LIMIT 1",
+                        new
+                        {
+                            Cluster = cluster,
+                            subject.Kind,
+                            subject.Name,
+                        }
+                    )
+                    ?.At,
             cancellationToken
         );
 
@@ -116,7 +128,13 @@ internal sealed class ConfigVersionStore(AppDb db) : IGuestData
                     DELETE FROM config_versions WHERE id IN (
                         SELECT id FROM config_versions WHERE {IsSubject} ORDER BY id DESC LIMIT -1 OFFSET @kept)
                     """,
-                    new { version.Cluster, version.Kind, version.Name, kept = MaxVersionsPerSubject }
+                    new
+                    {
+                        version.Cluster,
+                        version.Kind,
+                        version.Name,
+                        kept = MaxVersionsPerSubject,
+                    }
                 );
             },
             cancellationToken
@@ -127,7 +145,12 @@ internal sealed class ConfigVersionStore(AppDb db) : IGuestData
             connection =>
                 connection.Execute(
                     "UPDATE config_versions SET settings = @settings, user = @user WHERE id = @id",
-                    new { id, settings, user }
+                    new
+                    {
+                        id,
+                        settings,
+                        user,
+                    }
                 ),
             cancellationToken
         );
@@ -149,11 +172,22 @@ internal sealed class ConfigVersionStore(AppDb db) : IGuestData
                     );
                 }
 
-                connection.Execute("DELETE FROM config_versions WHERE seen_at < @cutoff", new { cutoff = now - Retention });
+                connection.Execute(
+                    "DELETE FROM config_versions WHERE seen_at < @cutoff",
+                    new { cutoff = now - Retention }
+                );
             },
             cancellationToken
         );
 
     private static void Delete(SqliteConnection connection, string cluster, ConfigSubject subject) =>
-        connection.Execute($"DELETE FROM config_versions WHERE {IsSubject}", new { Cluster = cluster, subject.Kind, subject.Name });
+        connection.Execute(
+            $"DELETE FROM config_versions WHERE {IsSubject}",
+            new
+            {
+                Cluster = cluster,
+                subject.Kind,
+                subject.Name,
+            }
+        );
 }

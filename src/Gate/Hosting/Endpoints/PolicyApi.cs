@@ -56,7 +56,9 @@ internal static class PolicyApi
         }
 
         var verdict = saved.Value;
-        return verdict.Allows ? TypedResults.Ok(ToView(kernel, editor, versions)) : VerdictResults.Problem(verdict, null);
+        return verdict.Allows
+            ? TypedResults.Ok(ToView(kernel, editor, versions))
+            : VerdictResults.Problem(verdict, null);
     }
 
     private static PolicyView ToView(SafetyKernel kernel, PolicyEditor editor, VersionHeaders versions)

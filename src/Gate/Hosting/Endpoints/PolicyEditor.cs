@@ -65,7 +65,8 @@ internal sealed class PolicyEditor(SafetyKernel kernel) : IDisposable
         }
     }
 
-    private static JsonElement ToJson(Policy policy) => JsonSerializer.SerializeToElement(policy, GateJson.Default.Policy);
+    private static JsonElement ToJson(Policy policy) =>
+        JsonSerializer.SerializeToElement(policy, GateJson.Default.Policy);
 
     private static long GetVersion(JsonElement policy)
     {

@@ -24,17 +24,29 @@ internal sealed class OAuthClientStore(AppDb db)
     public static readonly TimeSpan RegistrationWindow = TimeSpan.FromHours(1);
 
     public Task<List<OAuthClientRow>> ListAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(connection => connection.Query<OAuthClientRow>("SELECT * FROM oauth_clients ORDER BY name").ToList(), cancellationToken);
+        db.ReadAsync(
+            connection => connection.Query<OAuthClientRow>("SELECT * FROM oauth_clients ORDER BY name").ToList(),
+            cancellationToken
+        );
 
     public Task<OAuthClientRow?> FindAsync(Guid id, CancellationToken cancellationToken) =>
-        db.ReadAsync(connection => connection.QueryFirstOrDefault<OAuthClientRow>("SELECT * FROM oauth_clients WHERE id = @id", new { id }), cancellationToken);
+        db.ReadAsync(
+            connection =>
+                connection.QueryFirstOrDefault<OAuthClientRow>(
+                    "SELECT * FROM oauth_clients WHERE id = @id",
+                    new { id }
+                ),
+            cancellationToken
+        );
 
     /// <summary>Adds an administrator's client. Returns false at the limit.</summary>
     public Task<bool> AddManualAsync(OAuthClientRow client, CancellationToken cancellationToken) =>
         db.WriteAsync(
             connection =>
             {
-                var count = connection.ExecuteScalar<int>("SELECT count(*) FROM oauth_clients WHERE created_by IS NOT NULL");
+                var count = connection.ExecuteScalar<int>(
+                    "SELECT count(*) FROM oauth_clients WHERE created_by IS NOT NULL"
+                );
                 if (count >= MaxManualClients)
                 {
                     return false;
@@ -99,7 +111,9 @@ internal sealed class OAuthClientStore(AppDb db)
         db.WriteAsync(
             connection =>
             {
-                var grants = connection.Query<OAuthGrantRow>("SELECT * FROM oauth_grants WHERE client_id = @id", new { id }).ToList();
+                var grants = connection
+                    .Query<OAuthGrantRow>("SELECT * FROM oauth_grants WHERE client_id = @id", new { id })
+                    .ToList();
                 return Delete(connection, id) ? grants : null;
             },
             cancellationToken

@@ -13,5 +13,6 @@ internal sealed class OAuthCredentialStore() : CredentialStore(CredentialKinds.C
     protected override IEnumerable<string> ListNames(SqliteConnection connection, string user) =>
         connection.Query<string>("SELECT name FROM oauth_grants WHERE owner = @user", new { user }).ToList();
 
-    protected override void Revoke(SqliteConnection connection, string user) => OAuthGrantStore.DeleteOwned(connection, user);
+    protected override void Revoke(SqliteConnection connection, string user) =>
+        OAuthGrantStore.DeleteOwned(connection, user);
 }

@@ -31,7 +31,10 @@ internal sealed class OAuthGrantStore(AppDb db, TimeProvider time)
     public Task<OAuthGrantRow?> FindAsync(Guid id, CancellationToken cancellationToken) =>
         db.ReadAsync(
             connection =>
-                connection.QueryFirstOrDefault<OAuthGrantRow>($"{SelectValid} AND id = @id", new { now = time.GetUtcNow(), id }),
+                connection.QueryFirstOrDefault<OAuthGrantRow>(
+                    $"{SelectValid} AND id = @id",
+                    new { now = time.GetUtcNow(), id }
+                ),
             cancellationToken
         );
 
@@ -98,7 +101,10 @@ internal sealed class OAuthGrantStore(AppDb db, TimeProvider time)
                         codeHash = (object)grant.CodeHash,
                     }
                 );
-                connection.Execute("UPDATE oauth_clients SET was_authorized = 1 WHERE id = @ClientId", new { grant.ClientId });
+                connection.Execute(
+                    "UPDATE oauth_clients SET was_authorized = 1 WHERE id = @ClientId",
+                    new { grant.ClientId }
+                );
                 return true;
             },
             cancellationToken
@@ -139,7 +145,8 @@ internal sealed class OAuthGrantStore(AppDb db, TimeProvider time)
 
     public Task SetLastUsedAsync(Guid id, DateTimeOffset at, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection => connection.Execute("UPDATE oauth_grants SET last_used_at = @at WHERE id = @id", new { id, at }),
+            connection =>
+                connection.Execute("UPDATE oauth_grants SET last_used_at = @at WHERE id = @id", new { id, at }),
             cancellationToken
         );
 

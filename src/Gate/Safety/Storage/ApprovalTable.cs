@@ -118,7 +118,13 @@ internal sealed class ApprovalTable(SqliteConnection connection)
                 plan, '$.' || @WithdrawnField, json('true'), '$.' || @ReplacedField, json(@replaced))
             WHERE id = @id
             """,
-            new { id, StoredPlan.WithdrawnField, StoredPlan.ReplacedField, replaced = isReplaced ? "true" : "false" }
+            new
+            {
+                id,
+                StoredPlan.WithdrawnField,
+                StoredPlan.ReplacedField,
+                replaced = isReplaced ? "true" : "false",
+            }
         );
 
     public void Extend(string id, DateTimeOffset until) =>

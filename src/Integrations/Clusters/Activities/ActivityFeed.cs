@@ -56,7 +56,10 @@ internal sealed class ActivityFeed(
             history.CreateTaskLookup(actions)
         );
         var groups = HideDuplicateAlerts(page.Items)
-            .Where(row => query.Type is not null || row.Event.Type is not ("incident.diagnosed" or "incident.refreshed" or "alert.refreshed"))
+            .Where(row =>
+                query.Type is not null
+                || row.Event.Type is not ("incident.diagnosed" or "incident.refreshed" or "alert.refreshed")
+            )
             .Reverse()
             .Select(row => (Cause: grouper.FindCause(row), Row: row))
             .GroupBy(entry => entry.Cause.Id, StringComparer.Ordinal)

@@ -22,7 +22,13 @@ internal static class ClusterSnapshotTable
     public static void Save(SqliteConnection connection, string cluster, ClusterSnapshotRow row) =>
         connection.Execute(
             "INSERT OR REPLACE INTO cluster_snapshots (cluster, event, at, state) VALUES (@cluster, @Event, @At, @state)",
-            new { cluster, row.Event, row.At, state = (object)row.State }
+            new
+            {
+                cluster,
+                row.Event,
+                row.At,
+                state = (object)row.State,
+            }
         );
 
     public static void DeleteOlderThan(SqliteConnection connection, DateTimeOffset cutoff) =>

@@ -37,7 +37,12 @@ internal sealed class VmidRecordStore(AppDb db) : IClusterData
                         INSERT INTO vmid_records (cluster, vmid, document) VALUES (@cluster, @Vmid, @document)
                         ON CONFLICT (cluster, vmid) DO UPDATE SET document = @document
                         """,
-                        new { cluster, record.Vmid, document = Serialize(record) }
+                        new
+                        {
+                            cluster,
+                            record.Vmid,
+                            document = Serialize(record),
+                        }
                     );
                 }
             },

@@ -11,7 +11,11 @@ namespace Jarvis.Integrations.Clusters;
 /// Stores added clusters with their tokens, and the paused state of all clusters. The methods throw
 /// <see cref="DbException"/> while the database is unavailable.
 /// </summary>
-internal sealed class ClusterStore(ConnectionStore<ClusterDocument> connections, Documents<PausedCluster> pauses, AppDb db)
+internal sealed class ClusterStore(
+    ConnectionStore<ClusterDocument> connections,
+    Documents<PausedCluster> pauses,
+    AppDb db
+)
 {
     private const string TokenName = "token";
 
@@ -26,10 +30,15 @@ internal sealed class ClusterStore(ConnectionStore<ClusterDocument> connections,
     {
         // The token goes to all nodes. ConnectionChangeVerifier decides by the certificates whether an address is one of them.
         Secrets = cluster =>
-            cluster.Scenario is null ? [new(TokenName, $"the API token of the cluster {cluster.Name}", cluster.Key)] : [],
+            cluster.Scenario is null
+                ? [new(TokenName, $"the API token of the cluster {cluster.Name}", cluster.Key)]
+                : [],
     };
 
-    public static readonly DocumentKind<PausedCluster> PausedKind = new("paused-cluster", ClusterDocumentJson.Default.PausedCluster)
+    public static readonly DocumentKind<PausedCluster> PausedKind = new(
+        "paused-cluster",
+        ClusterDocumentJson.Default.PausedCluster
+    )
     {
         Id = paused => paused.Key,
         Cluster = paused => paused.Key,
@@ -60,7 +69,11 @@ internal sealed class ClusterStore(ConnectionStore<ClusterDocument> connections,
 
         protector = protector.WithTemporaryKeyIfNeeded();
         using var unopened = new AppDb(folder, TimeProvider.System, NullLogger<AppDb>.Instance);
-        var store = new ClusterStore(new(Kind, new(Kind.Document, unopened), protector), new(PausedKind, unopened), unopened);
+        var store = new ClusterStore(
+            new(Kind, new(Kind.Document, unopened), protector),
+            new(PausedKind, unopened),
+            unopened
+        );
         return OfflineAppDb.Read(folder, store.ReadAll, protector);
     }
 
@@ -79,7 +92,9 @@ internal sealed class ClusterStore(ConnectionStore<ClusterDocument> connections,
             return change;
         }
 
-        var merged = db.Read(database => connections.Documents.Merge(database, key, version, loaded => MarkChanges(loaded, change)));
+        var merged = db.Read(database =>
+            connections.Documents.Merge(database, key, version, loaded => MarkChanges(loaded, change))
+        );
         if (merged.Failed)
         {
             return merged.Error;

@@ -65,7 +65,10 @@ internal sealed class ConnectionChangeVerifier(ClusterConnectionTester connectio
 
         if ((change.Token ?? stored.Token?.Value) is not { } token)
         {
-            return ApiError.Unprocessable("TOKEN_NEEDED", "The stored token cannot be decrypted. Enter the token again.");
+            return ApiError.Unprocessable(
+                "TOKEN_NEEDED",
+                "The stored token cannot be decrypted. Enter the token again."
+            );
         }
 
         var tested = await connectionTester.TestAsync(

@@ -38,7 +38,13 @@ internal sealed class PresenceStore(AppDb db)
             connection =>
                 connection.Execute(
                     "INSERT INTO home_presence (person, home, moved, at) VALUES (@person, @IsHome, @IsTransition, @Since)",
-                    new { person, status.IsHome, status.IsTransition, status.Since }
+                    new
+                    {
+                        person,
+                        status.IsHome,
+                        status.IsTransition,
+                        status.Since,
+                    }
                 ),
             cancellationToken
         );
@@ -58,7 +64,12 @@ internal sealed class PresenceStore(AppDb db)
                         WHERE at >= @since AND (@person IS NULL OR person = @person)
                         ORDER BY at DESC, id DESC LIMIT @max
                         """,
-                        new { since = from, person, max = MaxRows }
+                        new
+                        {
+                            since = from,
+                            person,
+                            max = MaxRows,
+                        }
                     )
                     .ToList(),
             cancellationToken

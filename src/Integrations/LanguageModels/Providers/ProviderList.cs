@@ -76,6 +76,8 @@ internal sealed class ProviderList(
     private sealed record AddedProviders(IReadOnlyList<ModelSettings>? Source, IReadOnlyList<ModelProvider> Providers)
     {
         public ModelProvider? FindUnchanged(Connection<ModelSettings> model) =>
-            Providers.FirstOrDefault(provider => provider.Name == model.Settings.Name && provider.Version == model.Version);
+            Providers.FirstOrDefault(provider =>
+                provider.Name == model.Settings.Name && provider.Version == model.Version
+            );
     }
 }

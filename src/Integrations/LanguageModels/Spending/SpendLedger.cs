@@ -165,12 +165,10 @@ internal sealed class SpendLedger(
         return db.WriteAsync(
             connection =>
             {
-                var merged = caps.Merge(connection, "", version, loaded =>
-                    new SpendCaps(
-                        EditCap(loaded.Daily, daily, DefaultDailyCap),
-                        EditCap(loaded.Monthly, monthly, DefaultMonthlyCap)
-                    )
-                );
+                var merged = caps.Merge(connection, "", version, loaded => new SpendCaps(
+                    EditCap(loaded.Daily, daily, DefaultDailyCap),
+                    EditCap(loaded.Monthly, monthly, DefaultMonthlyCap)
+                ));
                 if (!merged.Failed)
                 {
                     // A request without a version is not from a form, so a cap that equals the default is stored too.

@@ -58,7 +58,15 @@ internal static class SpendTable
                 output = @Output, settled = 1
             WHERE id = @id
             """,
-            new { micros, tokens.Input, tokens.CacheRead, tokens.CacheWrite, tokens.Output, id }
+            new
+            {
+                micros,
+                tokens.Input,
+                tokens.CacheRead,
+                tokens.CacheWrite,
+                tokens.Output,
+                id,
+            }
         );
 
     public static void Delete(SqliteConnection connection, long id) =>
@@ -89,7 +97,12 @@ internal static class SpendTable
                 FROM spend WHERE day BETWEEN @first AND @last
                 GROUP BY day, session, provider, model ORDER BY day DESC, max(id) DESC LIMIT @limit
                 """,
-                new { first = Format(first), last = Format(last), limit }
+                new
+                {
+                    first = Format(first),
+                    last = Format(last),
+                    limit,
+                }
             )
             .Select(ToLine)
             .ToList();

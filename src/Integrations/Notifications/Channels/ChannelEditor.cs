@@ -84,7 +84,10 @@ internal sealed class ChannelEditor(
 
         var kind = draft.Request.Kind;
         var values = new StoredChannel(draft.Connection, null).GetValues();
-        var fieldError = kind.Fields.Select(field => GetError(field, values[field.Id])).OfType<string>().FirstOrDefault();
+        var fieldError = kind
+            .Fields.Select(field => GetError(field, values[field.Id]))
+            .OfType<string>()
+            .FirstOrDefault();
         return (fieldError ?? kind.Validate(values)) is { } error ? InvalidValues(error) : null;
     }
 
@@ -107,7 +110,10 @@ internal sealed class ChannelEditor(
     {
         if (change.Current is not { Settings.Name: var name })
         {
-            return new("notification.channel-removed", $"Removed the notification channel {change.Previous!.Settings.Name}.");
+            return new(
+                "notification.channel-removed",
+                $"Removed the notification channel {change.Previous!.Settings.Name}."
+            );
         }
 
         return change.Previous is null

@@ -19,12 +19,18 @@ internal sealed class ChannelStore(
     /// <summary>Its secrets depend on the registered channel types. See <see cref="ListSecretFields"/>.</summary>
     public static ConnectionKind<ChannelSettings> Kind { get; } =
         new(
-            new("notification-channel", NotificationsJson.Default.ChannelSettings) { Id = channel => FormatId(channel.Id) },
+            new("notification-channel", NotificationsJson.Default.ChannelSettings)
+            {
+                Id = channel => FormatId(channel.Id),
+            },
             "Settings → Notifications"
         );
 
     public static DocumentKind<ChannelStatus> StatusKind { get; } =
-        new("notification-channel-status", NotificationsJson.Default.ChannelStatus) { Id = status => FormatId(status.Id) };
+        new("notification-channel-status", NotificationsJson.Default.ChannelStatus)
+        {
+            Id = status => FormatId(status.Id),
+        };
 
     public static string FormatId(long id) => id.ToString(CultureInfo.InvariantCulture);
 
@@ -55,7 +61,10 @@ internal sealed class ChannelStore(
             .. connections
                 .List()
                 .OrderBy(connection => connection.Settings.Id)
-                .Select(connection => new StoredChannel(connection, attempts.GetValueOrDefault(connection.Settings.Id))),
+                .Select(connection => new StoredChannel(
+                    connection,
+                    attempts.GetValueOrDefault(connection.Settings.Id)
+                )),
         ];
     }
 
@@ -83,7 +92,11 @@ internal sealed class ChannelStore(
             database =>
             {
                 statuses.DeleteAll(database, DocumentFilter.All);
-                foreach (var id in connections.Documents.ListIds(database).Except(copies.Select(c => FormatId(c.Settings.Id))))
+                foreach (
+                    var id in connections
+                        .Documents.ListIds(database)
+                        .Except(copies.Select(c => FormatId(c.Settings.Id)))
+                )
                 {
                     connections.Documents.Delete(database, id);
                 }

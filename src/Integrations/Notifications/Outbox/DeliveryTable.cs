@@ -49,7 +49,12 @@ internal static class DeliveryTable
                 {Select} WHERE (@before IS NULL OR id < @before) AND (@thread IS NULL OR thread = @thread)
                 ORDER BY id DESC LIMIT @limit
                 """,
-                new { before, thread, limit }
+                new
+                {
+                    before,
+                    thread,
+                    limit,
+                }
             )
             .ToList();
 
@@ -62,7 +67,9 @@ internal static class DeliveryTable
             .ToList();
 
     public static List<DeliveryRow> ListWaiting(SqliteConnection connection, long channel) =>
-        connection.Query<DeliveryRow>($"{Select} WHERE state = 'Waiting' AND channel = @channel", new { channel }).ToList();
+        connection
+            .Query<DeliveryRow>($"{Select} WHERE state = 'Waiting' AND channel = @channel", new { channel })
+            .ToList();
 
     public static DateTimeOffset? FindNextDueTime(SqliteConnection connection) =>
         ToTime(
@@ -109,7 +116,12 @@ internal static class DeliveryTable
             SELECT EXISTS (SELECT 1 FROM notification_deliveries
                 WHERE thread = @Thread AND way = @PathKey AND id > @Id AND state IN ('Waiting', 'Sending', 'Sent'))
             """,
-            new { row.Thread, row.PathKey, row.Id }
+            new
+            {
+                row.Thread,
+                row.PathKey,
+                row.Id,
+            }
         );
 
     public static void Insert(
@@ -171,7 +183,13 @@ internal static class DeliveryTable
             UPDATE notification_deliveries SET state = 'Sent', ended_at = @now, said = @response, handle = @messageId
             WHERE id IN (SELECT value FROM json_each(@ids))
             """,
-            new { now, response, messageId, ids = SqlList.From(ids) }
+            new
+            {
+                now,
+                response,
+                messageId,
+                ids = SqlList.From(ids),
+            }
         );
 
     public static void RequeueInterrupted(SqliteConnection connection, IEnumerable<long> busyChannels) =>
@@ -195,7 +213,12 @@ internal static class DeliveryTable
             UPDATE notification_deliveries SET due_at = @now, created_at = @now
             WHERE state = 'Waiting' AND (created_at > @latestCreation OR (attempts > 0 AND due_at > @latestRetry))
             """,
-            new { now, latestCreation, latestRetry }
+            new
+            {
+                now,
+                latestCreation,
+                latestRetry,
+            }
         );
 
     public static void RetryNow(SqliteConnection connection, long channel, DateTimeOffset now) =>
@@ -210,11 +233,21 @@ internal static class DeliveryTable
             UPDATE notification_deliveries SET state = 'Dropped', ended_at = @now, said = @reason
             WHERE state = 'Waiting' AND thread = @thread
             """,
-            new { now, reason, thread }
+            new
+            {
+                now,
+                reason,
+                thread,
+            }
         );
 
     /// <summary>Keeps the most severe and newest waiting deliveries of each channel.</summary>
-    public static void DropOverflow(SqliteConnection connection, int maxPerChannel, string reason, DateTimeOffset now) =>
+    public static void DropOverflow(
+        SqliteConnection connection,
+        int maxPerChannel,
+        string reason,
+        DateTimeOffset now
+    ) =>
         connection.Execute(
             """
             UPDATE notification_deliveries SET state = 'Dropped', ended_at = @now, said = @reason
@@ -224,7 +257,12 @@ internal static class DeliveryTable
                     FROM notification_deliveries WHERE state = 'Waiting')
                 WHERE position > @maxPerChannel)
             """,
-            new { now, reason, maxPerChannel }
+            new
+            {
+                now,
+                reason,
+                maxPerChannel,
+            }
         );
 
     /// <summary>Deletes the finished deliveries that ended before the cutoff, or that are not among the latest IDs.</summary>

@@ -334,7 +334,8 @@ internal sealed class NotificationAggregator(
             }
         );
 
-    private void Drop(DeliveryRow pending, string reason) => DeliveryTable.Update(connection, pending.Drop(now, reason));
+    private void Drop(DeliveryRow pending, string reason) =>
+        DeliveryTable.Update(connection, pending.Drop(now, reason));
 
     private void SaveThread(Notification notification, DateTimeOffset? notifiedAt) =>
         ThreadTable.Save(connection, notification, notifiedAt, now);

@@ -290,7 +290,10 @@ internal sealed class NotificationOutbox(AppDb db, ChannelStore channelStore, Ti
     )
     {
         var channelNames = (await channelStore.ReadAsync(cancellationToken)).ToDictionary(c => c.Id, c => c.Name);
-        var rows = await db.ReadAsync(connection => DeliveryTable.List(connection, before, thread, limit), cancellationToken);
+        var rows = await db.ReadAsync(
+            connection => DeliveryTable.List(connection, before, thread, limit),
+            cancellationToken
+        );
         return rows.ConvertAll(row => ToView(row, channelNames.GetValueOrDefault(row.Channel)));
     }
 

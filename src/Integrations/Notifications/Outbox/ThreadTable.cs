@@ -24,9 +24,18 @@ internal static class ThreadTable
         );
 
     public static List<Notification> ListOpenNotifiedAfter(SqliteConnection connection, DateTimeOffset time) =>
-        Parse(connection.Query<string>("SELECT notice FROM notification_threads WHERE open AND told_at > @time", new { time }));
+        Parse(
+            connection.Query<string>(
+                "SELECT notice FROM notification_threads WHERE open AND told_at > @time",
+                new { time }
+            )
+        );
 
-    public static List<Notification> ListOpenNotifiedUntil(SqliteConnection connection, DateTimeOffset time, int limit) =>
+    public static List<Notification> ListOpenNotifiedUntil(
+        SqliteConnection connection,
+        DateTimeOffset time,
+        int limit
+    ) =>
         Parse(
             connection.Query<string>(
                 "SELECT notice FROM notification_threads WHERE open AND told_at <= @time ORDER BY thread LIMIT @limit",
@@ -49,7 +58,14 @@ internal static class ThreadTable
             VALUES (@Thread, @json, @isOpen, coalesce(@notifiedAt, @now))
             ON CONFLICT (thread) DO UPDATE SET notice = @json, open = @isOpen, told_at = coalesce(@notifiedAt, told_at)
             """,
-            new { notification.Thread, json = notification.ToJson(), isOpen, notifiedAt, now }
+            new
+            {
+                notification.Thread,
+                json = notification.ToJson(),
+                isOpen,
+                notifiedAt,
+                now,
+            }
         );
     }
 

@@ -76,7 +76,11 @@ internal static class AppConditions
         }
     }
 
-    private static AlertCondition CreateEngineDown(CurrentGuestApps guest, List<AlertedApp> apps, List<AlertedApp> added) =>
+    private static AlertCondition CreateEngineDown(
+        CurrentGuestApps guest,
+        List<AlertedApp> apps,
+        List<AlertedApp> added
+    ) =>
         CreateCondition(guest, AlertKinds.AppEngineDown, apps, [.. apps.Union(added).Select(app => app.Name)]) with
         {
             CauseKeys = apps.ConvertAll(app => app.Name),

@@ -36,7 +36,9 @@ internal sealed record AppDiscoverySettings(
 
         if (Selector == new GuestSelector() || Selector.Names?.Count == 0)
         {
-            return CreateError("The selection is empty. Specify a node, tag, pool or names, or omit it for all guests.");
+            return CreateError(
+                "The selection is empty. Specify a node, tag, pool or names, or omit it for all guests."
+            );
         }
 
         return new[] { Selector.Tag, Selector.Pool }.Any(text => text?.Length is 0 or > MaxSelectorTextLength)

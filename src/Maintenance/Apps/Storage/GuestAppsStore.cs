@@ -38,7 +38,12 @@ internal sealed class GuestAppsStore(AppDb db)
                     INSERT INTO guest_apps (cluster, vmid, apps) VALUES (@cluster, @vmid, @json)
                     ON CONFLICT (cluster, vmid) DO UPDATE SET apps = @json
                     """,
-                    new { cluster, vmid, json }
+                    new
+                    {
+                        cluster,
+                        vmid,
+                        json,
+                    }
                 ),
             cancellationToken
         );

@@ -5,7 +5,11 @@ using Jarvis.Platform.Core;
 namespace Jarvis.Maintenance.Backups;
 
 /// <summary>Stores deleted guests. Every method throws <see cref="DbException"/> while the database is unavailable.</summary>
-internal sealed class DeletedGuestStore(Documents<DeletionRecord> documents, LiveClusters liveClusters, TimeProvider time)
+internal sealed class DeletedGuestStore(
+    Documents<DeletionRecord> documents,
+    LiveClusters liveClusters,
+    TimeProvider time
+)
 {
     /// <summary>An entry with a final backup is listed until a user deletes that backup.</summary>
     [Limit("Time for which a deleted guest without a final backup is listed")]

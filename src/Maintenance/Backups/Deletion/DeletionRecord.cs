@@ -48,8 +48,7 @@ internal sealed record DeletionRecord
     public string GetDisplayName() => ResourceRef.FormatGuest(Name, Vmid);
 
     /// <summary>Whether the caller's scope would contain the guest if it still existed.</summary>
-    public bool IsVisible() =>
-        AmbientScope.Current is not { } scope || scope.IncludesGuest(Cluster, Node, Pool, Tags);
+    public bool IsVisible() => AmbientScope.Current is not { } scope || scope.IncludesGuest(Cluster, Node, Pool, Tags);
 
     public DeletedGuest ToContract() =>
         new(

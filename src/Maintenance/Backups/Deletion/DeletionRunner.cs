@@ -250,12 +250,7 @@ internal sealed class DeletionRunner(
         );
     }
 
-    private DeletionRecord CreateRecord(
-        GuestHandle handle,
-        GuestConfig config,
-        StorageVolume? backup,
-        ToolRun run
-    ) =>
+    private DeletionRecord CreateRecord(GuestHandle handle, GuestConfig config, StorageVolume? backup, ToolRun run) =>
         new()
         {
             Id = run.AuditId,

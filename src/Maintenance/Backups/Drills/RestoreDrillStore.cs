@@ -68,7 +68,8 @@ internal sealed class RestoreDrillStore(AppDb db) : IClusterData, IGuestData
     /// <summary>Returns the drills whose temporary guest may still exist.</summary>
     public Task<List<StoredDrill>> GetPendingAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(
-            connection => connection.Query<StoredDrill>("SELECT * FROM restore_drills WHERE cleanup = 'Pending'").ToList(),
+            connection =>
+                connection.Query<StoredDrill>("SELECT * FROM restore_drills WHERE cleanup = 'Pending'").ToList(),
             cancellationToken
         );
 
@@ -88,7 +89,12 @@ internal sealed class RestoreDrillStore(AppDb db) : IClusterData, IGuestData
                         WHERE cluster = @cluster AND vmid IN (SELECT value FROM json_each(@vmids))
                         ORDER BY started_at DESC LIMIT @max
                         """,
-                        new { cluster, vmids = SqlList.From(vmids), max = MaxListed }
+                        new
+                        {
+                            cluster,
+                            vmids = SqlList.From(vmids),
+                            max = MaxListed,
+                        }
                     );
                 return drills.Select(drill => drill.ToContract()).ToList();
             },

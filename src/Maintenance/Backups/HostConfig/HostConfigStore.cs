@@ -72,7 +72,12 @@ internal sealed class HostConfigStore(AppDb db, SecretProtector protector, TimeP
                 connection =>
                     connection.Execute(
                         "UPDATE host_config_versions SET checked_at = @now, excluded_paths = @excludedPaths WHERE id = @Id",
-                        new { now, excludedPaths, latest.Id }
+                        new
+                        {
+                            now,
+                            excludedPaths,
+                            latest.Id,
+                        }
                     ),
                 cancellationToken
             );
@@ -135,7 +140,13 @@ internal sealed class HostConfigStore(AppDb db, SecretProtector protector, TimeP
                 SELECT id FROM host_config_versions WHERE cluster = @Cluster AND node = @Node
                 ORDER BY id DESC LIMIT -1 OFFSET @max))
             """,
-            new { row.Cluster, row.Node, cutoff = row.CreatedAt - Retention, max = MaxVersionsPerNode }
+            new
+            {
+                row.Cluster,
+                row.Node,
+                cutoff = row.CreatedAt - Retention,
+                max = MaxVersionsPerNode,
+            }
         );
         return id;
     }

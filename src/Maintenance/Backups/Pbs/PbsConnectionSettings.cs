@@ -5,7 +5,13 @@ using Jarvis.Platform.Connections;
 namespace Jarvis.Maintenance.Backups;
 
 /// <summary>The connection to a Proxmox Backup Server.</summary>
-internal sealed record PbsConnectionSettings(string Key, string Name, Uri Address, string? Fingerprint, bool MayBeOffline)
+internal sealed record PbsConnectionSettings(
+    string Key,
+    string Name,
+    Uri Address,
+    string? Fingerprint,
+    bool MayBeOffline
+)
 {
     public const string TokenName = "token";
 

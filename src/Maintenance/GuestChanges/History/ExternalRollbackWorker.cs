@@ -105,7 +105,10 @@ internal sealed class ExternalRollbackWorker(
         var text = string.Join('\n', (log.Value ?? []).Select(line => line.T));
 
         // Avoids listing the storages for a restore test or a copy, whose backup has another VMID.
-        if (!text.Contains($"-{task.Id}-", StringComparison.Ordinal) && !text.Contains($"/{task.Id}/", StringComparison.Ordinal))
+        if (
+            !text.Contains($"-{task.Id}-", StringComparison.Ordinal)
+            && !text.Contains($"/{task.Id}/", StringComparison.Ordinal)
+        )
         {
             return;
         }

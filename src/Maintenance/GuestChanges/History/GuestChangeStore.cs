@@ -81,7 +81,9 @@ internal sealed class GuestChangeStore(
 
     /// <summary>Returns the change of a run as it is stored.</summary>
     public async Task<GuestChange?> FindRunAsync(string auditId, CancellationToken cancellationToken) =>
-        (await ReadAsync(connection => GuestChangeTable.ListForRun(connection, auditId), cancellationToken)).FirstOrDefault();
+        (
+            await ReadAsync(connection => GuestChangeTable.ListForRun(connection, auditId), cancellationToken)
+        ).FirstOrDefault();
 
     /// <summary>Returns the changes of a guest as they are stored, newest first.</summary>
     public Task<List<GuestChange>> ListStoredAsync(string cluster, int vmid, CancellationToken cancellationToken) =>
@@ -138,7 +140,10 @@ internal sealed class GuestChangeStore(
             id is null ? candidate.CanUndo : Guid.TryParse(id, out var parsed) && candidate.Id == parsed
         );
         var changeId = change?.Id ?? Guid.Empty;
-        var stored = await db.ReadAsync(connection => GuestChangeTable.FindUndo(connection, changeId), cancellationToken);
+        var stored = await db.ReadAsync(
+            connection => GuestChangeTable.FindUndo(connection, changeId),
+            cancellationToken
+        );
         if (change is { CanUndo: true } && stored is not null && !protector.IsLost(stored))
         {
             return (
@@ -186,13 +191,19 @@ internal sealed class GuestChangeStore(
     public async Task DeleteExpiredPasswordsAsync(CancellationToken cancellationToken)
     {
         var cutoff = time.GetUtcNow() - PasswordLifetime;
-        if (await db.ReadAsync(connection => GuestChangeTable.HasPasswordsBefore(connection, cutoff), cancellationToken))
+        if (
+            await db.ReadAsync(connection => GuestChangeTable.HasPasswordsBefore(connection, cutoff), cancellationToken)
+        )
         {
-            await db.WriteAsync(connection => GuestChangeTable.DeletePasswordsBefore(connection, cutoff), cancellationToken);
+            await db.WriteAsync(
+                connection => GuestChangeTable.DeletePasswordsBefore(connection, cutoff),
+                cancellationToken
+            );
         }
     }
 
-    public void DeleteRows(SqliteConnection connection, string key) => GuestChangeTable.DeleteForCluster(connection, key);
+    public void DeleteRows(SqliteConnection connection, string key) =>
+        GuestChangeTable.DeleteForCluster(connection, key);
 
     public Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken) =>
         db.WriteAsync(

@@ -26,14 +26,30 @@ internal static class GuestChangeTable
             INSERT INTO guest_changes (id, cluster, vmid, audit_id, started_at, document, blocks, output, undo, passwords)
             VALUES (@Id, @Cluster, @Vmid, @AuditId, @StartedAt, @Document, @blocks, '', @undo, @Passwords)
             """,
-            new { change.Id, change.Cluster, change.Vmid, change.AuditId, row.StartedAt, row.Document, blocks, undo, row.Passwords }
+            new
+            {
+                change.Id,
+                change.Cluster,
+                change.Vmid,
+                change.AuditId,
+                row.StartedAt,
+                row.Document,
+                blocks,
+                undo,
+                row.Passwords,
+            }
         );
 
     /// <summary>Keeps the stored output if <paramref name="output"/> is null.</summary>
     public static void Update(SqliteConnection connection, Guid id, string document, string? output) =>
         connection.Execute(
             "UPDATE guest_changes SET document = @document, output = coalesce(@output, output) WHERE id = @id",
-            new { id, document, output }
+            new
+            {
+                id,
+                document,
+                output,
+            }
         );
 
     public static void UpdateUndo(SqliteConnection connection, Guid id, string undo) =>
@@ -98,7 +114,12 @@ internal static class GuestChangeTable
                 SELECT id FROM guest_changes WHERE cluster = @cluster AND vmid = @vmid
                 ORDER BY started_at DESC LIMIT -1 OFFSET @keep)
             """,
-            new { cluster, vmid, keep }
+            new
+            {
+                cluster,
+                vmid,
+                keep,
+            }
         );
 
     public static void DeleteForCluster(SqliteConnection connection, string cluster) =>

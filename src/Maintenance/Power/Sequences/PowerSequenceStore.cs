@@ -9,7 +9,10 @@ internal sealed class PowerSequenceStore(Documents<PowerSequence> documents, Lon
 {
     private const int MaxCompletedPerCluster = 10;
 
-    public static readonly DocumentKind<PowerSequence> Kind = CreateKind("power-sequence", PowerJson.Default.PowerSequence) with
+    public static readonly DocumentKind<PowerSequence> Kind = CreateKind(
+        "power-sequence",
+        PowerJson.Default.PowerSequence
+    ) with
     {
         // Workers read the sequences often, and need them while the database is unavailable.
         IsCached = true,

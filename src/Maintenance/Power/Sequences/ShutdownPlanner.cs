@@ -109,8 +109,9 @@ internal sealed class ShutdownPlanner(
         var headline = node is null ? $"Shut down {cluster.Entry.Name}" : $"Shut down {node} and its {guestCount}";
         var plan = new Plan
         {
-            Summary =
-                node is null ? $"{headline}: {guestCount} and {Plural.Format(nodes.Count, "node")}." : $"{headline}.",
+            Summary = node is null
+                ? $"{headline}: {guestCount} and {Plural.Format(nodes.Count, "node")}."
+                : $"{headline}.",
             Headline = headline,
             Changes = [.. ShutdownPlanText.GetShutdownChanges(survey, hasHa)],
             Touches = GetTargets(cluster, nodes),

@@ -7,14 +7,19 @@ using Jarvis.Platform.Core;
 namespace Jarvis.Maintenance.Updates;
 
 /// <summary>Stores the latest guest updates of each cluster.</summary>
-internal sealed class GuestUpdateStore(Documents<GuestUpdate> documents, LongRunTracker runs, ManagedSnapshotStore restorePoints)
-    : RunRecordStore<GuestUpdate>(documents, runs),
-        IRollbackRecorder
+internal sealed class GuestUpdateStore(
+    Documents<GuestUpdate> documents,
+    LongRunTracker runs,
+    ManagedSnapshotStore restorePoints
+) : RunRecordStore<GuestUpdate>(documents, runs), IRollbackRecorder
 {
     [Limit("Stored results of guest updates per cluster")]
     private const int MaxPerCluster = 500;
 
-    public static readonly DocumentKind<GuestUpdate> Kind = CreateKind("guest-update", GuestUpdatesJson.Default.GuestUpdate) with
+    public static readonly DocumentKind<GuestUpdate> Kind = CreateKind(
+        "guest-update",
+        GuestUpdatesJson.Default.GuestUpdate
+    ) with
     {
         Retention = new(MaxPerCluster, update => update.StartedAt),
         ClusterLabel = "Guest update history",

@@ -10,7 +10,10 @@ internal sealed class RollingUpdateStore(Documents<RollingUpdate> documents, Lon
     [Limit("Stored rolling updates per cluster")]
     private const int MaxPerCluster = 20;
 
-    public static readonly DocumentKind<RollingUpdate> Kind = CreateKind("rolling-update", RollingUpdatesJson.Default.RollingUpdate) with
+    public static readonly DocumentKind<RollingUpdate> Kind = CreateKind(
+        "rolling-update",
+        RollingUpdatesJson.Default.RollingUpdate
+    ) with
     {
         Retention = new(MaxPerCluster, update => update.StartedAt),
         ClusterLabel = "Rolling update history",

@@ -77,7 +77,9 @@ internal sealed class AlertStore(
         Entries.ChangeAsync(
             id,
             current =>
-                change(current) is { } changed && Entries.Unfiltered.Render(changed) is var updated && updated != current
+                change(current) is { } changed
+                && Entries.Unfiltered.Render(changed) is var updated
+                && updated != current
                     ? (CreateEvent("alert.changed", updated, summary ?? updated.Summary, actor), updated)
                     : null,
             cancellationToken

@@ -136,7 +136,9 @@ internal static class AlertsApi
     )
     {
         var saved = await store.PutAsync(settings, versions.IfMatch, user.Identity!.Name!, cancellationToken);
-        return saved.Failed ? saved.Error.ToProblem() : TypedResults.Ok(CreateSettingsPage(versions.SendETag(saved.Value)));
+        return saved.Failed
+            ? saved.Error.ToProblem()
+            : TypedResults.Ok(CreateSettingsPage(versions.SendETag(saved.Value)));
     }
 
     private static async Task<Results<Ok<ThresholdReplayResult>, ProblemHttpResult>> ReplayAsync(

@@ -20,7 +20,9 @@ internal static class FailingItems
             AlertKinds.ServiceCertificate => LiveText.Create($"Certificate expired or expiring on {target}: {items}."),
             AlertKinds.AppEngineDown => LiveText.Create($"Docker is down in {target}, where it ran {items}."),
             AlertKinds.AppFailed => LiveText.Create($"{items} in {target} {(isOne ? "has" : "have")} failed."),
-            AlertKinds.AppRestarting => LiveText.Create($"{items} in {target} {(isOne ? "keeps" : "keep")} restarting."),
+            AlertKinds.AppRestarting => LiveText.Create(
+                $"{items} in {target} {(isOne ? "keeps" : "keep")} restarting."
+            ),
             AlertKinds.AppUnhealthy => LiveText.Create($"{items} in {target} {(isOne ? "is" : "are")} unhealthy."),
             _ => LiveText.Create($"{items} failed on {target}."),
         };

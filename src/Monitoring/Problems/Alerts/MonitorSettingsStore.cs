@@ -13,7 +13,10 @@ internal sealed class MonitorSettingsStore(
     IReadOnlyList<LimitOptions> configured
 )
 {
-    public static readonly DocumentKind<MonitorSettings> Kind = new("monitor-settings", MonitoringJson.Default.MonitorSettings)
+    public static readonly DocumentKind<MonitorSettings> Kind = new(
+        "monitor-settings",
+        MonitoringJson.Default.MonitorSettings
+    )
     {
         IsEditable = true,
         Validate = settings => settings.Validate() is { } error ? ApiError.BadRequest("LIMIT_REFUSED", error) : null,

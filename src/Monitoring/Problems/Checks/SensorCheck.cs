@@ -92,7 +92,10 @@ internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
             foreach (var earlier in previous.Where(condition => condition.Kind == kind))
             {
                 var own = related.FindAll(sensor => IsAbout(earlier, sensor));
-                if (own.Exists(sensor => sensor.State is SensorState.Unknown) && !own.Exists(sensor => sensor.HasProblem))
+                if (
+                    own.Exists(sensor => sensor.State is SensorState.Unknown)
+                    && !own.Exists(sensor => sensor.HasProblem)
+                )
                 {
                     yield return earlier with
                     {

@@ -162,7 +162,9 @@ internal sealed class CheckRunner(
         [
             .. conditions
                 .Where(w => !expectedStates.Explains(state.Cluster, w.Kind, w.Target))
-                .Where(w => active.Contains(w.Identity) || active.Contains(new(w.Kind, w.Target)) || !context.Postpones(w)),
+                .Where(w =>
+                    active.Contains(w.Identity) || active.Contains(new(w.Kind, w.Target)) || !context.Postpones(w)
+                ),
         ];
     }
 }

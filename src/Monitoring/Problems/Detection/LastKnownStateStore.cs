@@ -115,7 +115,13 @@ internal sealed class LastKnownStateStore(AppDb db) : IClusterData
         {
             connection.Execute(
                 "INSERT INTO last_known_states (cluster, target, node, started_at) VALUES (@key, @Target, @Node, @StartedAt)",
-                new { key, state.Target, state.Node, state.StartedAt }
+                new
+                {
+                    key,
+                    state.Target,
+                    state.Node,
+                    state.StartedAt,
+                }
             );
         }
     }

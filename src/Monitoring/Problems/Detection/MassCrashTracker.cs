@@ -135,7 +135,10 @@ internal sealed class MassCrashTracker
     {
         var byInterruption = members.ToLookup(FindInterruption);
         var proofs = byInterruption[null].Select(member => member.GetFacts<GuestStopFacts>()?.ProofOfCrash).ToList();
-        List<Evidence> evidence = [new("guests", LiveText.FormatList(members.ConvertAll(m => m.GetLiveName()), MaxNames))];
+        List<Evidence> evidence =
+        [
+            new("guests", LiveText.FormatList(members.ConvertAll(m => m.GetLiveName()), MaxNames)),
+        ];
         if (members.Count < facts.Count)
         {
             evidence.Add(

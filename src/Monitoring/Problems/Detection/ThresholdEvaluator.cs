@@ -481,7 +481,11 @@ internal sealed class ThresholdEvaluator(
         var subject = item ?? resource.Id;
 
         // The alert of a task in data formats 1 to 5 has no item.
-        if (item is not null && value >= threshold.Warning && _restoredSeverities.Remove((measure.Kind, resource.Id), out var old))
+        if (
+            item is not null
+            && value >= threshold.Warning
+            && _restoredSeverities.Remove((measure.Kind, resource.Id), out var old)
+        )
         {
             _restoredSeverities[(measure.Kind, item)] = old;
         }

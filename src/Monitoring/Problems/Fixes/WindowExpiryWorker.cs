@@ -29,10 +29,7 @@ internal sealed class WindowExpiryWorker(
         }
 
         var now = time.GetUtcNow();
-        var windows = rules
-            .GetCachedWindows()
-            .Where(window => window.MarksOff && window.From <= now)
-            .ToList();
+        var windows = rules.GetCachedWindows().Where(window => window.MarksOff && window.From <= now).ToList();
         _lastSeenOff = _lastSeenOff.Where(entry => windows.Exists(window => window.Id == entry.Key)).ToDictionary();
         foreach (var window in windows)
         {

@@ -50,7 +50,8 @@ public sealed record IncidentMentions(
             Offers = incident.Offers.Render(MapCall),
         };
 
-        LiveText? MapText(string? text, string? mentions) => text is null ? default(LiveText?) : map(new(text, mentions));
+        LiveText? MapText(string? text, string? mentions) =>
+            text is null ? default(LiveText?) : map(new(text, mentions));
 
         ProposedCall MapCall(ProposedCall call) => call with { LiveDescription = map(call.LiveDescription) };
     }

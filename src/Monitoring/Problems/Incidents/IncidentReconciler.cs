@@ -359,7 +359,9 @@ internal sealed partial class IncidentReconciler(
         incident.Kind switch
         {
             _ when active.Any(alert =>
-                    alert.Kind == incident.Kind && alert.Item != incident.Item && ProblemLinker.HaveSameSubject(incident, alert)
+                    alert.Kind == incident.Kind
+                    && alert.Item != incident.Item
+                    && ProblemLinker.HaveSameSubject(incident, alert)
                 ) => "Partly recovered",
             AlertKinds.AppEngineDown => "Docker is no longer reported as down",
             AlertKinds.AppFailed => "Its apps are no longer reported as failed",

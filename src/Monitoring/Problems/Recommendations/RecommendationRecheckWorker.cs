@@ -78,8 +78,9 @@ internal sealed class RecommendationRecheckWorker(
         {
             ActionHistory.EndedEvent when change.Data?.Deserialize(ActivityJson.Default.ActionRecord) is { } action =>
                 recommendation => action.MayBeIn(recommendation.Cluster) && MayFix(action, recommendation),
-            "guest.migrated" or "guest.renamed" or "guest.destroyed"
-                when ResourceRef.Parse(change.Target).Vmid is { } vmid => recommendation =>
+            "guest.migrated"
+            or "guest.renamed"
+            or "guest.destroyed" when ResourceRef.Parse(change.Target).Vmid is { } vmid => recommendation =>
                 recommendation.Cluster == change.Cluster && MayChange(change.Type, vmid, recommendation),
             _ => null,
         };

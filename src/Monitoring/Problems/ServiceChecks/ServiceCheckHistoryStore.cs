@@ -14,7 +14,14 @@ namespace Jarvis.Monitoring.Problems;
 /// <param name="Failed">The number of runs that failed.</param>
 /// <param name="Unknown">The number of runs without a result.</param>
 /// <param name="TotalMs">The total duration of the runs that passed.</param>
-internal sealed record ServiceCheckTotals(string CheckId, long Hour, int Passed, int Failed, int Unknown, double TotalMs);
+internal sealed record ServiceCheckTotals(
+    string CheckId,
+    long Hour,
+    int Passed,
+    int Failed,
+    int Unknown,
+    double TotalMs
+);
 
 /// <summary>
 /// Stores hourly totals and status changes. A row for each result would be 1.4 million rows a day at 1,000 checks a
@@ -160,7 +167,13 @@ internal sealed class ServiceCheckHistoryStore(AppDb db, Documents<ServiceCheck>
             {
                 connection.Execute(
                     "INSERT INTO service_check_changes (check_id, at, status, message) VALUES (@checkId, @At, @Status, @Message)",
-                    new { checkId, change.At, change.Status, change.Message }
+                    new
+                    {
+                        checkId,
+                        change.At,
+                        change.Status,
+                        change.Message,
+                    }
                 );
             }
 
@@ -177,7 +190,10 @@ internal sealed class ServiceCheckHistoryStore(AppDb db, Documents<ServiceCheck>
     private void DeleteExpired(SqliteConnection connection)
     {
         var cutoff = time.GetUtcNow() - Retention;
-        connection.Execute("DELETE FROM service_check_hours WHERE hour < @firstHour", new { firstHour = ToHour(cutoff) });
+        connection.Execute(
+            "DELETE FROM service_check_hours WHERE hour < @firstHour",
+            new { firstHour = ToHour(cutoff) }
+        );
         connection.Execute("DELETE FROM service_check_changes WHERE at < @cutoff", new { cutoff });
     }
 

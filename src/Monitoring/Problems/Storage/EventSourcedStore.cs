@@ -154,7 +154,8 @@ internal sealed class EventSourcedStore<T>(
     {
         await WaitForWritesAsync(cancellationToken);
         var entry = await db.ReadAsync(
-            connection => ProjectionTable.Find(connection, projection.Family, id) is { } data ? projection.Parse(data) : null,
+            connection =>
+                ProjectionTable.Find(connection, projection.Family, id) is { } data ? projection.Parse(data) : null,
             cancellationToken
         );
         return entry is null ? null : Filter(_open.Show(entry));
@@ -192,10 +193,17 @@ internal sealed class EventSourcedStore<T>(
         }
 
         var renewBefore = oldestEvent.Id + ((events.Health.LastId - oldestEvent.Id) / 4);
-        var rows = await db.ReadAsync(connection => ProjectionTable.ListOpen(connection, projection.Family), cancellationToken);
+        var rows = await db.ReadAsync(
+            connection => ProjectionTable.ListOpen(connection, projection.Family),
+            cancellationToken
+        );
         foreach (var row in rows.Where(row => row.EventId < renewBefore))
         {
-            await ChangeAsync(row.Id, e => (CreateEvent("changed", $"Still open: {e.Summary}", e), e), cancellationToken);
+            await ChangeAsync(
+                row.Id,
+                e => (CreateEvent("changed", $"Still open: {e.Summary}", e), e),
+                cancellationToken
+            );
         }
     }
 

@@ -16,7 +16,9 @@ internal static class OldCombinedAlerts
     )
     {
         Dictionary<AlertIdentity, Alert> successors = [];
-        foreach (var items in conditions.Where(c => c.Item is not null).GroupBy(c => new AlertIdentity(c.Kind, c.Target)))
+        foreach (
+            var items in conditions.Where(c => c.Item is not null).GroupBy(c => new AlertIdentity(c.Kind, c.Target))
+        )
         {
             if (!active.TryGetValue(items.Key, out var combined))
             {

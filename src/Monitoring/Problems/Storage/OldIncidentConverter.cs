@@ -58,7 +58,8 @@ internal static class OldIncidentConverter
             : alert;
     }
 
-    private static OldAttention Read(JsonElement stored) => stored.Deserialize<OldAttention>(JsonSerializerOptions.Web)!;
+    private static OldAttention Read(JsonElement stored) =>
+        stored.Deserialize<OldAttention>(JsonSerializerOptions.Web)!;
 
     /// <summary><c>Quiet</c> means that the autonomy level set the silence.</summary>
     private sealed record OldAttention(

@@ -46,7 +46,10 @@ internal class Projection<T>(string family, JsonTypeInfo<T> typeInfo)
     /// <summary>Applies the events that are in the log but not yet in the database.</summary>
     public async Task CatchUpAsync(AppDb db, EventLog events, CancellationToken cancellationToken)
     {
-        var lastEventId = await db.ReadAsync(connection => ProjectionTable.GetCursor(connection, Family), cancellationToken);
+        var lastEventId = await db.ReadAsync(
+            connection => ProjectionTable.GetCursor(connection, Family),
+            cancellationToken
+        );
         if ((await events.ReadAsync(new() { Limit = 1 }, cancellationToken)).Newest < lastEventId)
         {
             // The event log was replaced with a different one, so rebuild from its start.

@@ -23,7 +23,8 @@ internal static class ProjectionTable
     public static bool Exists(SqliteConnection connection) => connection.HasTable("monitor_followed");
 
     public static long GetCursor(SqliteConnection connection, string family) =>
-        connection.ExecuteScalar<long?>("SELECT event FROM monitor_followed WHERE family = @family", new { family }) ?? 0;
+        connection.ExecuteScalar<long?>("SELECT event FROM monitor_followed WHERE family = @family", new { family })
+        ?? 0;
 
     public static void SetCursor(SqliteConnection connection, string family, long eventId) =>
         connection.Execute(

@@ -29,7 +29,12 @@ internal static partial class GuestMentionFinder
     }
 
     /// <summary>Returns an earlier text with the current names of some guests. A scope hides the new names of others.</summary>
-    public static string UpdateNames(string text, LiveCluster? cluster, DateTimeOffset writtenAt, Func<int, bool> isGuest) =>
+    public static string UpdateNames(
+        string text,
+        LiveCluster? cluster,
+        DateTimeOffset writtenAt,
+        Func<int, bool> isGuest
+    ) =>
         cluster is null
             ? text
             : Find(text, (vmid, _) => isGuest(vmid) && cluster.CanSeeGuest(vmid)).Render(new(cluster, writtenAt)).Text;

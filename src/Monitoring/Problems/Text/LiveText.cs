@@ -63,9 +63,8 @@ internal record struct LiveText
             .Parse(subject.Mentions)
             .Select(mention => subject.Text.Substring(mention.Start, mention.Length))
             .ToHashSet(StringComparer.Ordinal);
-        return GuestMentionFinder.Find(
-            text,
-            (vmid, name) => names.Contains(name) || cluster?.Unfiltered.Guest(vmid)?.DisplayName == name
+        return GuestMentionFinder.Find(text, (vmid, name) =>
+            names.Contains(name) || cluster?.Unfiltered.Guest(vmid)?.DisplayName == name
         );
     }
 

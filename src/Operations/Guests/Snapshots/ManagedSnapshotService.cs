@@ -156,10 +156,7 @@ internal sealed class ManagedSnapshotService(
     }
 
     /// <summary>Deletes the records of the restore points that are gone, and returns those that are due for deletion.</summary>
-    public async Task<List<ManagedSnapshot>> ReconcileAsync(
-        GuestHandle handle,
-        CancellationToken cancellationToken
-    )
+    public async Task<List<ManagedSnapshot>> ReconcileAsync(GuestHandle handle, CancellationToken cancellationToken)
     {
         var review = await ReviewAsync(handle, cancellationToken);
         foreach (var point in review.Gone)

@@ -44,7 +44,12 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuest
                 {
                     connection.Execute(
                         "UPDATE managed_snapshots SET outcome = @Outcome, expires_at = @ExpiresAt WHERE id = @Id",
-                        new { point.Id, point.Outcome, point.ExpiresAt }
+                        new
+                        {
+                            point.Id,
+                            point.Outcome,
+                            point.ExpiresAt,
+                        }
                     );
                 }
             },
@@ -142,7 +147,12 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuest
                 connection =>
                     connection.Execute(
                         "DELETE FROM managed_snapshots WHERE cluster = @cluster AND vmid = @vmid AND name = @name",
-                        new { cluster, vmid, name }
+                        new
+                        {
+                            cluster,
+                            vmid,
+                            name,
+                        }
                     ),
                 CancellationToken.None
             );
@@ -180,7 +190,16 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuest
                     DELETE FROM managed_snapshots
                     WHERE id <= (SELECT id FROM managed_snapshots ORDER BY id DESC LIMIT 1 OFFSET @max)
                     """,
-                    new { cluster, vmid, name, snapTime, scheduleId, createdAt = time.GetUtcNow(), max = MaxRecords }
+                    new
+                    {
+                        cluster,
+                        vmid,
+                        name,
+                        snapTime,
+                        scheduleId,
+                        createdAt = time.GetUtcNow(),
+                        max = MaxRecords,
+                    }
                 ),
             cancellationToken
         );

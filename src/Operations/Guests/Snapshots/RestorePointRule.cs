@@ -54,11 +54,7 @@ internal static class RestorePointRule
         };
 
     /// <summary>Sets the expiry of a guest's earlier restore points, oldest first, when a change ends.</summary>
-    public static void Supersede(
-        IReadOnlyList<ManagedSnapshot> earlier,
-        ChangeOutcome outcome,
-        DateTimeOffset now
-    )
+    public static void Supersede(IReadOnlyList<ManagedSnapshot> earlier, ChangeOutcome outcome, DateTimeOffset now)
     {
         foreach (var point in outcome is ChangeOutcome.Verified ? earlier : [])
         {

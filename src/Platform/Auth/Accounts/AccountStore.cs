@@ -20,8 +20,7 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
     public Task<Account?> FindAccountAsync(string name, CancellationToken cancellationToken) =>
         db.ReadAsync(connection => Find(connection, name), cancellationToken);
 
-    internal static Account? Find(SqliteConnection connection, string name) =>
-        FindRow(connection, name)?.ToAccount();
+    internal static Account? Find(SqliteConnection connection, string name) => FindRow(connection, name)?.ToAccount();
 
     /// <summary>Works on a database of any release.</summary>
     internal static bool Exists(SqliteConnection connection, string name) =>
@@ -45,7 +44,8 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
 
     internal Task RecordWarningAsync(string name, DateTimeOffset at, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection => connection.Execute("UPDATE accounts SET warned_at = @at WHERE name = @name", new { name, at }),
+            connection =>
+                connection.Execute("UPDATE accounts SET warned_at = @at WHERE name = @name", new { name, at }),
             cancellationToken
         );
 
@@ -74,7 +74,11 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
 
     public Task<IReadOnlyList<Account>> ListAccountsAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<Account>>(
-            connection => connection.Query<AccountRow>("SELECT * FROM accounts ORDER BY name").Select(row => row.ToAccount()).ToList(),
+            connection =>
+                connection
+                    .Query<AccountRow>("SELECT * FROM accounts ORDER BY name")
+                    .Select(row => row.ToAccount())
+                    .ToList(),
             cancellationToken
         );
 
@@ -112,7 +116,12 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
             connection =>
                 connection.Execute(
                     "UPDATE accounts SET password_hash = @newHash WHERE name = @name AND password_hash = @oldHash",
-                    new { name, oldHash, newHash }
+                    new
+                    {
+                        name,
+                        oldHash,
+                        newHash,
+                    }
                 ) > 0,
             cancellationToken
         );
@@ -165,7 +174,13 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
                     UPDATE accounts SET password_hash = @hash, password_at = @at
                     WHERE name = @name AND password_hash = @checkedHash
                     """,
-                    new { name, checkedHash, hash, at }
+                    new
+                    {
+                        name,
+                        checkedHash,
+                        hash,
+                        at,
+                    }
                 ) > 0,
             cancellationToken
         );
@@ -207,7 +222,12 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
     {
         var updated = connection.Execute(
             "UPDATE accounts SET password_hash = @hash, password_at = @at WHERE name = @user",
-            new { user, hash, at }
+            new
+            {
+                user,
+                hash,
+                at,
+            }
         );
         if (updated == 0)
         {
@@ -234,7 +254,8 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
     /// </summary>
     internal Task<IReadOnlyList<string>> GetAppliedFileHashesAsync(string user, CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<string>>(
-            connection => connection.Query<string>("SELECT hash FROM password_file WHERE user = @user", new { user }).ToList(),
+            connection =>
+                connection.Query<string>("SELECT hash FROM password_file WHERE user = @user", new { user }).ToList(),
             cancellationToken
         );
 

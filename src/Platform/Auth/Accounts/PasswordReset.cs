@@ -46,7 +46,9 @@ internal static class PasswordReset
         var hash = hasher.HashPassword(account, password);
         var kinds = keepAccess ? CredentialKinds.ChatLink : CredentialKinds.All;
         var revoked = OfflineAppDb.Write(folder, connection =>
-            AccountStore.ResetPassword(connection, user, hash, now) ? CredentialStore.RevokeAll(connection, user, kinds) : null
+            AccountStore.ResetPassword(connection, user, hash, now)
+                ? CredentialStore.RevokeAll(connection, user, kinds)
+                : null
         );
         if (revoked is not null && folderLock is null)
         {

@@ -9,7 +9,10 @@ namespace Jarvis.Platform.Auth;
 /// </param>
 internal sealed record StoredSignInPolicy(bool RequireRecentSignIn = true, bool WasOff = false)
 {
-    public static readonly DocumentKind<StoredSignInPolicy> Kind = new("sign-in-policy", AuthJson.Default.StoredSignInPolicy)
+    public static readonly DocumentKind<StoredSignInPolicy> Kind = new(
+        "sign-in-policy",
+        AuthJson.Default.StoredSignInPolicy
+    )
     {
         Default = _ => new(),
         IsEditable = true,

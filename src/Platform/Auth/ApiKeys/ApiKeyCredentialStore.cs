@@ -12,5 +12,6 @@ internal sealed class ApiKeyCredentialStore() : CredentialStore(CredentialKinds.
     protected override IEnumerable<string> ListNames(SqliteConnection connection, string user) =>
         connection.Query<string>("SELECT name FROM api_keys WHERE owner = @user", new { user }).ToList();
 
-    protected override void Revoke(SqliteConnection connection, string user) => ApiKeyStore.DeleteOwned(connection, user);
+    protected override void Revoke(SqliteConnection connection, string user) =>
+        ApiKeyStore.DeleteOwned(connection, user);
 }

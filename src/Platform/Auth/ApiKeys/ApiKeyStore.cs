@@ -34,7 +34,17 @@ public sealed class ApiKeyStore(AppDb db)
                     WHERE (SELECT count(*) FROM api_keys) < @maxKeys
                         AND NOT EXISTS (SELECT 1 FROM api_keys WHERE name = @Name)
                     """,
-                    new { key.Id, key.Name, key.Owner, hash = (object)hash, key.Rights, key.CreatedAt, key.ExpiresAt, maxKeys }
+                    new
+                    {
+                        key.Id,
+                        key.Name,
+                        key.Owner,
+                        hash = (object)hash,
+                        key.Rights,
+                        key.CreatedAt,
+                        key.ExpiresAt,
+                        maxKeys,
+                    }
                 ) > 0,
             cancellationToken
         );

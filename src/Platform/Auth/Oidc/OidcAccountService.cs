@@ -21,7 +21,11 @@ internal sealed class OidcAccountService(
     // A sign-in with the previous mappings ends before the new ones are applied.
     private readonly SemaphoreSlim _lock = new(1, 1);
 
-    public Task<ActiveSession> SignInAsync(Connection<OidcSettings> provider, OidcIdentity identity, SignInClient client) =>
+    public Task<ActiveSession> SignInAsync(
+        Connection<OidcSettings> provider,
+        OidcIdentity identity,
+        SignInClient client
+    ) =>
         RunLockedAsync(async () =>
         {
             RequireCurrent(provider);

@@ -20,7 +20,9 @@ internal sealed class OidcEditor(
         request.Values.Settings;
 
     protected override Result<string?, ApiError> ReadSecret(OidcForm request, string name) =>
-        request.Values.ClientSecret is { } secret ? PastedText.Trim(secret) : new Result<string?, ApiError>(value: null);
+        request.Values.ClientSecret is { } secret
+            ? PastedText.Trim(secret)
+            : new Result<string?, ApiError>(value: null);
 
     protected override ApiError CreateSecretError(string detail) => ApiError.BadRequest("OIDC_SETTINGS", detail);
 

@@ -27,7 +27,8 @@ internal sealed record OidcFlowContext(OidcPurpose Purpose, string Owner, string
             ? origin + RedirectPath
             : $"{request.Scheme}://{request.Host}{RedirectPath}";
 
-    public string GetBinding(Connection<OidcSettings> provider) => $"{Purpose} {provider.Version} {RedirectUri} {Owner}";
+    public string GetBinding(Connection<OidcSettings> provider) =>
+        $"{Purpose} {provider.Version} {RedirectUri} {Owner}";
 
     public override string ToString() => Purpose.ToString();
 }

@@ -24,7 +24,8 @@ public sealed record OidcSettings
     internal static readonly ConnectionKind<OidcSettings> Kind = new(
         new("oidc-provider", OidcJson.Default.OidcSettings)
         {
-            Validate = settings => settings.GetError() is { } error ? ApiError.BadRequest("OIDC_SETTINGS", error) : null,
+            Validate = settings =>
+                settings.GetError() is { } error ? ApiError.BadRequest("OIDC_SETTINGS", error) : null,
             LinkedFields = ["enabled", "issuer", "clientId", "groupsClaim", "mappings"],
         },
         "Settings → Single sign-on"

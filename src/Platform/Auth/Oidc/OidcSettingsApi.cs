@@ -42,7 +42,11 @@ internal static class OidcSettingsApi
             .WithSummary("Returns the user, groups and role of a test sign-in.");
     }
 
-    private static Ok<OidcSettingsView> Get(ConnectionStore<OidcSettings> store, VersionHeaders versions, HttpContext context)
+    private static Ok<OidcSettingsView> Get(
+        ConnectionStore<OidcSettings> store,
+        VersionHeaders versions,
+        HttpContext context
+    )
     {
         var provider = store.Find();
         versions.SendETag(provider?.Version ?? 0);
@@ -59,7 +63,13 @@ internal static class OidcSettingsApi
         CancellationToken cancellationToken
     )
     {
-        var saved = await editor.SaveAsync("", ToForm(request, context), versions.IfMatch, user.Name, cancellationToken);
+        var saved = await editor.SaveAsync(
+            "",
+            ToForm(request, context),
+            versions.IfMatch,
+            user.Name,
+            cancellationToken
+        );
         if (saved.Failed)
         {
             return saved.Error.ToProblem();

@@ -7,7 +7,11 @@ namespace Jarvis.Platform.Auth;
 /// <remarks>
 /// The result is cached on the session. Each change that could restrict a session ends that session instead.
 /// </remarks>
-internal sealed class EnrollmentRequirement(SecondFactorStore store, Documents<SecondFactorPolicy> policies, AccountStore accounts)
+internal sealed class EnrollmentRequirement(
+    SecondFactorStore store,
+    Documents<SecondFactorPolicy> policies,
+    AccountStore accounts
+)
 {
     /// <summary>Returns whether the session must enroll, or null if the database is unavailable.</summary>
     internal async ValueTask<bool?> EvaluateAsync(ActiveSession session, CancellationToken cancellationToken)

@@ -9,7 +9,12 @@ namespace Jarvis.Platform.Auth;
 /// Verifies a passkey in place of the approval passphrase. A challenge is valid once, in one session, for one approval
 /// request and the plan that the user reviewed.
 /// </summary>
-internal sealed class PasskeyApprovalService(SecondFactorStore store, Documents<SecondFactorPolicy> policies, PasskeyAuthenticator passkeys, EventLog events)
+internal sealed class PasskeyApprovalService(
+    SecondFactorStore store,
+    Documents<SecondFactorPolicy> policies,
+    PasskeyAuthenticator passkeys,
+    EventLog events
+)
 {
     private static ApiError NotAllowed =>
         ApiError.Forbidden(

@@ -10,7 +10,10 @@ internal sealed record SecondFactorPolicy(
     bool OperatorPasskeyApproval = false
 )
 {
-    public static readonly DocumentKind<SecondFactorPolicy> Kind = new("second-factor-policy", AuthJson.Default.SecondFactorPolicy)
+    public static readonly DocumentKind<SecondFactorPolicy> Kind = new(
+        "second-factor-policy",
+        AuthJson.Default.SecondFactorPolicy
+    )
     {
         Default = _ => new(),
         IsEditable = true,

@@ -48,7 +48,9 @@ internal static class SecondFactorPolicyApi
     ) =>
         await reauthentication.VerifyAsync(context, user, request.Password, cancellationToken) is { } refusal
             ? refusal
-            : SecondFactorsApi.ToResult(await administration.SetPolicyAsync(request, versions.IfMatch, user, cancellationToken));
+            : SecondFactorsApi.ToResult(
+                await administration.SetPolicyAsync(request, versions.IfMatch, user, cancellationToken)
+            );
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ResetAsync(
         string name,

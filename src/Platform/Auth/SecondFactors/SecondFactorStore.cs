@@ -16,7 +16,10 @@ internal sealed class SecondFactorStore(AppDb db, Documents<SecondFactorPolicy> 
 
     /// <summary>Returns the account's factors, or null if it has none.</summary>
     internal Task<AccountFactors?> FindAsync(string user, CancellationToken cancellationToken) =>
-        db.ReadAsync(connection => Load(connection, user) is { Count: > 0 } factors ? factors : null, cancellationToken);
+        db.ReadAsync(
+            connection => Load(connection, user) is { Count: > 0 } factors ? factors : null,
+            cancellationToken
+        );
 
     /// <summary>Returns the account's factors, after creating its user handle if needed.</summary>
     internal Task<AccountFactors> GetOrCreateAsync(string user, CancellationToken cancellationToken) =>
@@ -26,22 +29,22 @@ internal sealed class SecondFactorStore(AppDb db, Documents<SecondFactorPolicy> 
         db.ReadAsync(
             connection =>
                 connection
-                    .Query<string>("SELECT user FROM second_factors WHERE totp_secret IS NOT NULL UNION SELECT user FROM passkeys")
+                    .Query<string>(
+                        "SELECT user FROM second_factors WHERE totp_secret IS NOT NULL UNION SELECT user FROM passkeys"
+                    )
                     .ToList(),
             cancellationToken
         );
 
     /// <summary>Returns the rows that have an authenticator app.</summary>
     internal static List<SecondFactorRow> ListTotpSecrets(SqliteConnection connection) =>
-        connection.Query<SecondFactorRow>("SELECT user AS user_name, * FROM second_factors WHERE totp_secret IS NOT NULL").ToList();
+        connection
+            .Query<SecondFactorRow>("SELECT user AS user_name, * FROM second_factors WHERE totp_secret IS NOT NULL")
+            .ToList();
 
     /// <summary>Reads, changes and saves the account's row in one transaction, so that a code works only once.</summary>
     /// <returns>The result of <paramref name="update"/>, or null if the account has no factor.</returns>
-    internal Task<T?> UpdateAsync<T>(
-        string user,
-        Func<SecondFactorRow, T> update,
-        CancellationToken cancellationToken
-    )
+    internal Task<T?> UpdateAsync<T>(string user, Func<SecondFactorRow, T> update, CancellationToken cancellationToken)
         where T : class =>
         db.WriteAsync(
             connection =>
@@ -124,7 +127,12 @@ internal sealed class SecondFactorStore(AppDb db, Documents<SecondFactorPolicy> 
             connection =>
                 connection.Execute(
                     "UPDATE passkeys SET sign_count = max(sign_count, @signCount), last_used_at = @now WHERE id = @id",
-                    new { id, signCount, now }
+                    new
+                    {
+                        id,
+                        signCount,
+                        now,
+                    }
                 ) > 0,
             cancellationToken
         );
@@ -199,7 +207,9 @@ internal sealed class SecondFactorStore(AppDb db, Documents<SecondFactorPolicy> 
     {
         if (Load(connection, user) is not { Count: > 0 })
         {
-            return AccountStore.Exists(connection, user) ? ResetFactorsResult.NoFactors : ResetFactorsResult.UnknownAccount;
+            return AccountStore.Exists(connection, user)
+                ? ResetFactorsResult.NoFactors
+                : ResetFactorsResult.UnknownAccount;
         }
 
         DeleteFactors(connection, user);

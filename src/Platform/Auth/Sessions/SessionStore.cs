@@ -74,7 +74,13 @@ public sealed class SessionStore(AppDb db)
             {
                 var updated = connection.Execute(
                     "UPDATE sessions SET generation = @Generation, rotated_at = @RotatedAt, expires_at = @ExpiresAt WHERE id = @Id",
-                    new { session.Id, session.Generation, session.RotatedAt, session.ExpiresAt }
+                    new
+                    {
+                        session.Id,
+                        session.Generation,
+                        session.RotatedAt,
+                        session.ExpiresAt,
+                    }
                 );
                 if (updated > 0)
                 {
@@ -103,11 +109,17 @@ public sealed class SessionStore(AppDb db)
     {
         if (session.Wall is { } wall)
         {
-            connection.Execute("UPDATE wall_tokens SET used_at = @RotatedAt WHERE id = @Id", new { wall.Id, session.RotatedAt });
+            connection.Execute(
+                "UPDATE wall_tokens SET used_at = @RotatedAt WHERE id = @Id",
+                new { wall.Id, session.RotatedAt }
+            );
         }
         else
         {
-            connection.Execute("UPDATE accounts SET seen_at = @RotatedAt WHERE name = @User", new { session.User, session.RotatedAt });
+            connection.Execute(
+                "UPDATE accounts SET seen_at = @RotatedAt WHERE name = @User",
+                new { session.User, session.RotatedAt }
+            );
         }
     }
 

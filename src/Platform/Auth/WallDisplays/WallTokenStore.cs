@@ -58,7 +58,16 @@ public sealed class WallTokenStore(AppDb db, TimeProvider time) : IDelegatedAcce
                     SELECT @Id, @Name, @Owner, @hash, @CreatedAt, @ExpiresAt
                     WHERE (SELECT count(*) FROM wall_tokens) < @maxTokens
                     """,
-                    new { token.Id, token.Name, token.Owner, hash = (object)hash, token.CreatedAt, token.ExpiresAt, maxTokens }
+                    new
+                    {
+                        token.Id,
+                        token.Name,
+                        token.Owner,
+                        hash = (object)hash,
+                        token.CreatedAt,
+                        token.ExpiresAt,
+                        maxTokens,
+                    }
                 ) > 0,
             cancellationToken
         );
@@ -73,7 +82,10 @@ public sealed class WallTokenStore(AppDb db, TimeProvider time) : IDelegatedAcce
     public Task SetOwnerAsync(Guid id, string owner, CancellationToken cancellationToken) =>
         db.WriteAsync(
             connection =>
-                connection.Execute("UPDATE wall_tokens SET owner = @owner WHERE id = @id AND owner IS NULL", new { id, owner }),
+                connection.Execute(
+                    "UPDATE wall_tokens SET owner = @owner WHERE id = @id AND owner IS NULL",
+                    new { id, owner }
+                ),
             cancellationToken
         );
 

@@ -72,7 +72,10 @@ internal sealed class VersionHeadersTransformer : IOpenApiOperationTransformer
         CancellationToken cancellationToken
     )
     {
-        if (context.Description.ActionDescriptor.EndpointMetadata.OfType<VersionedRoute>().FirstOrDefault() is not { } route)
+        if (
+            context.Description.ActionDescriptor.EndpointMetadata.OfType<VersionedRoute>().FirstOrDefault()
+            is not { } route
+        )
         {
             return Task.CompletedTask;
         }
@@ -85,7 +88,8 @@ internal sealed class VersionHeadersTransformer : IOpenApiOperationTransformer
                 {
                     Name = "If-Match",
                     In = ParameterLocation.Header,
-                    Description = "The version that was loaded. Changes made since then are kept, or the request fails.",
+                    Description =
+                        "The version that was loaded. Changes made since then are kept, or the request fails.",
                     Schema = new OpenApiSchema { Type = JsonSchemaType.String },
                 }
             );

@@ -80,7 +80,11 @@ public sealed partial class SecretConversion(SecretProtector protector, ILogger<
     private bool HadFile(string name)
     {
         var quarantine = Path.Combine(protector.Folder, DataFiles.Quarantine);
-        string[] folders = [protector.Folder, .. Directory.Exists(quarantine) ? Directory.GetDirectories(quarantine) : []];
+        string[] folders =
+        [
+            protector.Folder,
+            .. Directory.Exists(quarantine) ? Directory.GetDirectories(quarantine) : [],
+        ];
         return Array.Exists(folders, folder => File.Exists(Path.Combine(folder, name)));
     }
 

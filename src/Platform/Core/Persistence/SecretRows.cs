@@ -40,7 +40,12 @@ internal static class SecretRows
     public static void Delete(SqliteConnection connection, string kind, string id, string name) =>
         connection.Execute(
             "DELETE FROM secrets WHERE kind = @kind AND id = @id AND name = @name",
-            new { kind, id, name }
+            new
+            {
+                kind,
+                id,
+                name,
+            }
         );
 
     /// <summary>Returns the files whose secrets a migration has moved into the table, relative to the data folder.</summary>

@@ -114,7 +114,9 @@ internal sealed class AccountRevocations(RawDatabase restored, ReplacedData repl
     {
         var active = RawSchedules
             .Read(restored)
-            .FindAll(schedule => schedule["next_run_at"] is not null && RawSchedules.IsCreatorOrApprover(schedule, name));
+            .FindAll(schedule =>
+                schedule["next_run_at"] is not null && RawSchedules.IsCreatorOrApprover(schedule, name)
+            );
         active.ForEach(schedule => RawSchedules.Pause(restored, schedule));
         if (active.Count > 0)
         {

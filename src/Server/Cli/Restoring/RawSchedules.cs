@@ -25,7 +25,8 @@ internal static class RawSchedules
     }
 
     public static bool IsCreatorOrApprover(RawRow schedule, string user) =>
-        schedule.GetText("owner") == user || (string?)JsonNode.Parse(schedule.GetText("approval"))?["approvedBy"] == user;
+        schedule.GetText("owner") == user
+        || (string?)JsonNode.Parse(schedule.GetText("approval"))?["approvedBy"] == user;
 
     public static void Pause(RawDatabase database, RawRow schedule)
     {

@@ -30,11 +30,7 @@ internal sealed class PromptStore(AppDb db, TimeProvider time) : IPlanDelivery
             CreatedAt = time.GetUtcNow(),
         };
 
-    public Task SaveAsync(
-        PromptRow prompt,
-        IReadOnlyList<MessageButton> buttons,
-        CancellationToken cancellationToken
-    )
+    public Task SaveAsync(PromptRow prompt, IReadOnlyList<MessageButton> buttons, CancellationToken cancellationToken)
     {
         prompt.Labels = FormatLabels(buttons);
         return db.WriteAsync(
@@ -62,7 +58,8 @@ internal sealed class PromptStore(AppDb db, TimeProvider time) : IPlanDelivery
 
     public Task<PromptRow?> FindAsync(string id, CancellationToken cancellationToken) =>
         db.ReadAsync(
-            connection => connection.QueryFirstOrDefault<PromptRow>("SELECT * FROM messenger_prompts WHERE id = @id", new { id }),
+            connection =>
+                connection.QueryFirstOrDefault<PromptRow>("SELECT * FROM messenger_prompts WHERE id = @id", new { id }),
             cancellationToken
         );
 
@@ -83,7 +80,11 @@ internal sealed class PromptStore(AppDb db, TimeProvider time) : IPlanDelivery
             cancellationToken
         );
 
-    public Task<PromptRow?> FindByMessageAsync(LinkedUser user, string messageId, CancellationToken cancellationToken) =>
+    public Task<PromptRow?> FindByMessageAsync(
+        LinkedUser user,
+        string messageId,
+        CancellationToken cancellationToken
+    ) =>
         db.ReadAsync(
             connection =>
                 connection.QueryFirstOrDefault<PromptRow>(
@@ -91,7 +92,12 @@ internal sealed class PromptStore(AppDb db, TimeProvider time) : IPlanDelivery
                     SELECT * FROM messenger_prompts WHERE user_name = @Name AND chat_id = @ChatId AND message_id = @messageId
                     ORDER BY created_at DESC LIMIT 1
                     """,
-                    new { user.Name, user.ChatId, messageId }
+                    new
+                    {
+                        user.Name,
+                        user.ChatId,
+                        messageId,
+                    }
                 ),
             cancellationToken
         );
@@ -99,13 +105,17 @@ internal sealed class PromptStore(AppDb db, TimeProvider time) : IPlanDelivery
     public Task SetMessageAsync(string id, string messageId, CancellationToken cancellationToken) =>
         db.WriteAsync(
             connection =>
-                connection.Execute("UPDATE messenger_prompts SET message_id = @messageId WHERE id = @id", new { id, messageId }),
+                connection.Execute(
+                    "UPDATE messenger_prompts SET message_id = @messageId WHERE id = @id",
+                    new { id, messageId }
+                ),
             cancellationToken
         );
 
     public Task SetLabelsAsync(string id, string labels, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection => connection.Execute("UPDATE messenger_prompts SET labels = @labels WHERE id = @id", new { id, labels }),
+            connection =>
+                connection.Execute("UPDATE messenger_prompts SET labels = @labels WHERE id = @id", new { id, labels }),
             cancellationToken
         );
 

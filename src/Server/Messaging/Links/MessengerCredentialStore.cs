@@ -11,7 +11,13 @@ internal sealed class MessengerCredentialStore() : CredentialStore(CredentialKin
     protected override bool Exists(SqliteConnection connection) => connection.HasTable("messenger_links");
 
     protected override IEnumerable<string> ListNames(SqliteConnection connection, string user) =>
-        connection.Query<string>("SELECT chat_id FROM messenger_links WHERE user_name = @user AND linked_at <> 0", new { user }).ToList();
+        connection
+            .Query<string>(
+                "SELECT chat_id FROM messenger_links WHERE user_name = @user AND linked_at <> 0",
+                new { user }
+            )
+            .ToList();
 
-    protected override void Revoke(SqliteConnection connection, string user) => MessengerLinkStore.End(connection, user);
+    protected override void Revoke(SqliteConnection connection, string user) =>
+        MessengerLinkStore.End(connection, user);
 }

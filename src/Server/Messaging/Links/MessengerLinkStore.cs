@@ -18,7 +18,9 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
         var stored = await db.ReadAsync(
             connection =>
             {
-                var links = connection.Query<MessengerLinkRow>("SELECT * FROM messenger_links ORDER BY user_name").ToList();
+                var links = connection
+                    .Query<MessengerLinkRow>("SELECT * FROM messenger_links ORDER BY user_name")
+                    .ToList();
                 return links.Select(link => Resolve(connection, link)).OfType<LinkedUser>().ToList();
             },
             cancellationToken
@@ -54,10 +56,7 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
 
     /// <summary>Whether the chat belonged to a deleted account.</summary>
     public Task<bool> IsOwnerDeletedAsync(string chatId, CancellationToken cancellationToken) =>
-        db.ReadAsync(
-            connection => Find(connection, DeletedPrefix + chatId) is not null,
-            cancellationToken
-        );
+        db.ReadAsync(connection => Find(connection, DeletedPrefix + chatId) is not null, cancellationToken);
 
     /// <summary>Keeps the ID of the user's chat. Otherwise their channel would get everything from now on.</summary>
     void IAccountData.DeleteRows(SqliteConnection connection, string userName)
@@ -177,10 +176,16 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
         );
 
     private static MessengerLinkRow? Find(SqliteConnection connection, string userName) =>
-        connection.QueryFirstOrDefault<MessengerLinkRow>("SELECT * FROM messenger_links WHERE user_name = @userName", new { userName });
+        connection.QueryFirstOrDefault<MessengerLinkRow>(
+            "SELECT * FROM messenger_links WHERE user_name = @userName",
+            new { userName }
+        );
 
     private static MessengerLinkRow? FindByChat(SqliteConnection connection, string chatId) =>
-        connection.QueryFirstOrDefault<MessengerLinkRow>("SELECT * FROM messenger_links WHERE chat_id = @chatId", new { chatId });
+        connection.QueryFirstOrDefault<MessengerLinkRow>(
+            "SELECT * FROM messenger_links WHERE chat_id = @chatId",
+            new { chatId }
+        );
 
     private static void Insert(SqliteConnection connection, MessengerLinkRow link) =>
         connection.Execute(

@@ -5,7 +5,12 @@ using Jarvis.Safety;
 namespace Jarvis.Server.Voice;
 
 /// <summary>A speech server in use, with its client. The version is 0 for a server from the configuration.</summary>
-internal sealed record ActiveSpeechServer(SpeechServerSettings Settings, bool HasKey, ISpeechServer Client, long Version);
+internal sealed record ActiveSpeechServer(
+    SpeechServerSettings Settings,
+    bool HasKey,
+    ISpeechServer Client,
+    long Version
+);
 
 /// <summary>Provides the server for one direction. A server from the configuration takes precedence over the saved one.</summary>
 internal abstract class SpeechServerProvider

@@ -74,8 +74,10 @@ internal static class SpeechServersApi
     {
         var server = api.MapGroup($"/{name}").ProducesProblem(409).ProducesProblem(503);
         server
-            .MapPut("/", (SpeechServerRequest request, SpeechServerEditor editor, VersionHeaders versions, HttpContext http) =>
-                SaveAsync(new(name, request), editor, versions, http)
+            .MapPut(
+                "/",
+                (SpeechServerRequest request, SpeechServerEditor editor, VersionHeaders versions, HttpContext http) =>
+                    SaveAsync(new(name, request), editor, versions, http)
             )
             .ProducesProblem(400)
             .ProducesProblem(422)
@@ -100,7 +102,13 @@ internal static class SpeechServersApi
         HttpContext http
     )
     {
-        var saved = await editor.SaveAsync(form.Name, form, versions.IfMatch, GetUserName(http.User), http.RequestAborted);
+        var saved = await editor.SaveAsync(
+            form.Name,
+            form,
+            versions.IfMatch,
+            GetUserName(http.User),
+            http.RequestAborted
+        );
         if (saved.Failed)
         {
             return saved.Error.ToProblem();

@@ -148,7 +148,9 @@ public sealed class ScheduleOwnershipTests(SharedServers shared) : IClassFixture
         Assert.Equal(isOwnerDeleted, Holds("json ->> 'ownerDeleted'"));
         Assert.Equal(isPaused, Holds("json ->> 'paused'"));
         Assert.Equal(isPaused, Holds("json ->> 'pausedReason' IS NOT NULL"));
-        Assert.True(Holds(isPaused ? "json ->> 'nextRunAt' IS NULL" : "json ->> 'nextRunAt' = '1970-01-01T00:00:00.099Z'"));
+        Assert.True(
+            Holds(isPaused ? "json ->> 'nextRunAt' IS NULL" : "json ->> 'nextRunAt' = '1970-01-01T00:00:00.099Z'")
+        );
 
         bool Holds(string condition)
         {

@@ -99,7 +99,12 @@ public sealed class SnapshotLimitTests
     private static async Task RemoveArgumentAsync(ToolRig rig, string name)
     {
         var schedule = Assert.Single(await rig.GetStore().ListAsync(ToolRig.Cancellation));
-        await rig.GetStore().UpdateAsync(schedule.Id, stored => stored with { Approval = Remove(stored.Approval) }, ToolRig.Cancellation);
+        await rig.GetStore()
+            .UpdateAsync(
+                schedule.Id,
+                stored => stored with { Approval = Remove(stored.Approval) },
+                ToolRig.Cancellation
+            );
 
         ScheduleApproval Remove(ScheduleApproval approval) =>
             approval with

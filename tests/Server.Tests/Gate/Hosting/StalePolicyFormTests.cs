@@ -59,7 +59,12 @@ public sealed class StalePolicyFormTests
 
         async Task SaveAsync(string[] requiredRoles, bool operatorPasskeyApproval)
         {
-            var body = new { requiredRoles, operatorPasskeyApproval, password = TestServer.Password };
+            var body = new
+            {
+                requiredRoles,
+                operatorPasskeyApproval,
+                password = TestServer.Password,
+            };
             using var response = await admin.SendAsync(HttpMethod.Put, route, body, ("If-Match", $"\"{version}\""));
             Assert.Equal(HttpStatusCode.NoContent, response.StatusCode);
         }

@@ -28,7 +28,10 @@ public sealed class StaleClusterFormTests
         await SaveAsync(rig, HttpMethod.Patch, Lab, version, new { paused = true });
 
         Assert.Equal(["name"], await GetConflictsAsync(rig, HttpMethod.Patch, Lab, version, new { name = "Second" }));
-        Assert.Equal(["address"], await GetConflictsAsync(rig, HttpMethod.Patch, Lab, version, new { token = host.Token }));
+        Assert.Equal(
+            ["address"],
+            await GetConflictsAsync(rig, HttpMethod.Patch, Lab, version, new { token = host.Token })
+        );
         Assert.Equal("First", rig.Clusters.Find("lab")!.Entry.Name);
     }
 
@@ -43,7 +46,10 @@ public sealed class StaleClusterFormTests
 
         await SaveAsync(rig, HttpMethod.Patch, Lab, version, new { token });
 
-        Assert.Equal(["token"], await GetConflictsAsync(rig, HttpMethod.Patch, Lab, version, new { token = host.Token }));
+        Assert.Equal(
+            ["token"],
+            await GetConflictsAsync(rig, HttpMethod.Patch, Lab, version, new { token = host.Token })
+        );
         Assert.Equal(token, await ClusterChangeTests.ReadTokenAsync(rig));
     }
 

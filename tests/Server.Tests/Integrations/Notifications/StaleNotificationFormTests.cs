@@ -22,8 +22,16 @@ public sealed class StaleNotificationFormTests
         var withSchedule = loaded["settings"]!.DeepClone();
         withSchedule["reminderHours"] = 12;
 
-        await admin.SaveFormAsync($"{Route}/settings", isRuleFirst ? withRule : withSchedule, loaded["settingsVersion"]);
-        await admin.SaveFormAsync($"{Route}/settings", isRuleFirst ? withSchedule : withRule, loaded["settingsVersion"]);
+        await admin.SaveFormAsync(
+            $"{Route}/settings",
+            isRuleFirst ? withRule : withSchedule,
+            loaded["settingsVersion"]
+        );
+        await admin.SaveFormAsync(
+            $"{Route}/settings",
+            isRuleFirst ? withSchedule : withRule,
+            loaded["settingsVersion"]
+        );
 
         var stored = (await admin.GetAsync(Route))["settings"]!;
         Assert.Equal(["Everything", "Night"], stored["routes"]!.AsArray().Select(route => $"{route!["name"]}"));

@@ -166,10 +166,19 @@ public sealed class GuestChangeTests
         await rig.RunAsync("create_snapshot", new { guest = Web, name = "early" }, confirmed: true);
         await time.RunForAsync(TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1));
         var files = new[] { Edit(Path, "limit = 1", "limit = 2") };
-        await RunAsync(rig, new { guest = Web, title = "Raise the limit", files });
+        await RunAsync(
+            rig,
+            new
+            {
+                guest = Web,
+                title = "Raise the limit",
+                files,
+            }
+        );
         await time.RunForAsync(TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1));
 
-        rig.Cluster.Simulators[0].Cluster.Read(cluster => cluster.Snapshots.Rollback(cluster.Guests[Web], "early", "alice@pve"));
+        rig.Cluster.Simulators[0]
+            .Cluster.Read(cluster => cluster.Snapshots.Rollback(cluster.Guests[Web], "early", "alice@pve"));
 
         using var timeout = new CancellationTokenSource(TestTimeout.Hang);
         while (Assert.Single(ParseChanges(await rig.Cluster.RequestAsync(GetHistoryPath(Web)))).CanUndo)
@@ -198,13 +207,14 @@ public sealed class GuestChangeTests
         await rig.RunAsync("stop_vm", new { guest = Web }, confirmed: true);
         await time.RunForAsync(TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(1));
 
-        rig.Cluster.Simulators[0].Cluster.Read(cluster =>
-        {
-            var guest = cluster.Guests[Web];
-            var volumes = cluster.GetStorageOn(guest.Node, "nfs").GetVolumesOn(guest.Node);
-            var backup = volumes.Where(v => v.Content == "backup" && v.VmId == Web).MaxBy(v => v.Created)!;
-            return cluster.Backups.Restore(guest.Node, guest.Kind, Web, backup.VolId, "alice@pve", force: true);
-        });
+        rig.Cluster.Simulators[0]
+            .Cluster.Read(cluster =>
+            {
+                var guest = cluster.Guests[Web];
+                var volumes = cluster.GetStorageOn(guest.Node, "nfs").GetVolumesOn(guest.Node);
+                var backup = volumes.Where(v => v.Content == "backup" && v.VmId == Web).MaxBy(v => v.Created)!;
+                return cluster.Backups.Restore(guest.Node, guest.Kind, Web, backup.VolId, "alice@pve", force: true);
+            });
 
         using var timeout = new CancellationTokenSource(TestTimeout.Hang);
         while ((await ListStatesAsync()).All(state => state is not GuestChangeState.RolledBack))
@@ -221,7 +231,15 @@ public sealed class GuestChangeTests
         async Task ChangeAsync(string before, string after)
         {
             await time.RunForAsync(TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1));
-            await RunAsync(rig, new { guest = Web, title = "Raise the limit", files = new[] { Edit(Path, before, after) } });
+            await RunAsync(
+                rig,
+                new
+                {
+                    guest = Web,
+                    title = "Raise the limit",
+                    files = new[] { Edit(Path, before, after) },
+                }
+            );
             await time.RunForAsync(TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1));
         }
 

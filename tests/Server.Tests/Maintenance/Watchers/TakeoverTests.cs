@@ -262,7 +262,9 @@ public sealed class TakeoverTests
         await rig.WaitUntilAsync(() => rig.Watcher.GetRequiredService<CheckInWorker>().IsRevoked, "the revocation");
 
         var db = rig.Watcher.GetRequiredService<AppDb>();
-        Assert.Empty(await db.ReadAsync(connection => SecretRows.List(connection, ChannelStore.Kind.Document.Name), Cancellation));
+        Assert.Empty(
+            await db.ReadAsync(connection => SecretRows.List(connection, ChannelStore.Kind.Document.Name), Cancellation)
+        );
         Assert.Null(rig.Watcher.GetRequiredService<WatcherFiles>().ReadPairing());
         Assert.DoesNotContain(rig.Messages, message => message.IsFromWatcher);
     }

@@ -319,7 +319,10 @@ internal sealed class RemediationRig : IAsyncDisposable
             );
             Assert.Equal(
                 alertStore.Unfiltered.ListStored().Select(a => a.ProblemId).Distinct().Order(StringComparer.Ordinal),
-                ProjectionTable.ListOpen(connection, ProblemStore.Family).Select(r => r.Id).Order(StringComparer.Ordinal)
+                ProjectionTable
+                    .ListOpen(connection, ProblemStore.Family)
+                    .Select(r => r.Id)
+                    .Order(StringComparer.Ordinal)
             );
 
             IEnumerable<string> ReadOpenRows(string family) =>
@@ -332,7 +335,12 @@ internal sealed class RemediationRig : IAsyncDisposable
 
         static IEnumerable<string> SerializeOpenEntries<T>(EventSourcedStore<T> store, Projection<T> projection)
             where T : class, IProjectedEntry<T> =>
-            [.. store.Unfiltered.ListStored().Select(e => JsonSerializer.Serialize(e, projection.TypeInfo)).Order(StringComparer.Ordinal)];
+            [
+                .. store
+                    .Unfiltered.ListStored()
+                    .Select(e => JsonSerializer.Serialize(e, projection.TypeInfo))
+                    .Order(StringComparer.Ordinal),
+            ];
     }
 
     /// <summary>Sends no request, so that a test of the monitor alone builds no routes.</summary>

@@ -60,10 +60,7 @@ public sealed class UserLimitTests
         Assert.Equal(RemediationRuleStore.MaxWindows, (await rules.GetWindowsAsync(Cancellation)).Count);
 
         Task<StandingRequest?> AddReminderAsync(string user) =>
-            reminders.AddAsync(
-                StandingRequest.CreateReminder(user, "Text", now.AddDays(1), now),
-                Cancellation
-            );
+            reminders.AddAsync(StandingRequest.CreateReminder(user, "Text", now.AddDays(1), now), Cancellation);
 
         Task<MaintenanceWindow?> AddWindowAsync(string user, DateTimeOffset? until) =>
             rules.AddWindowAsync(

@@ -42,14 +42,26 @@ internal sealed record ConnectionCase(
             "key",
             "/api/web-search",
             host => new(SearchEngineKind.Brave, new($"https://{host}")),
-            (host, key) => new { engine = "brave", address = $"https://{host}", key }
+            (host, key) =>
+                new
+                {
+                    engine = "brave",
+                    address = $"https://{host}",
+                    key,
+                }
         ),
         Create<SpeechServerSettings>(
             "speech-server",
             "key",
             "/api/voice/servers/text-to-speech",
             host => new("text-to-speech", new($"https://{host}"), SpeechApi.OpenAi, "tts-1", "alloy", 0),
-            (host, key) => new { address = $"https://{host}", api = "openAi", key }
+            (host, key) =>
+                new
+                {
+                    address = $"https://{host}",
+                    api = "openAi",
+                    key,
+                }
         ),
         Create<HomeAssistantSettings>(
             "home-assistant",
@@ -63,7 +75,14 @@ internal sealed record ConnectionCase(
             "password",
             "/api/cameras/settings/nvr",
             host => new(new($"https://{host}"), "jarvis", null, null),
-            (host, password) => new { address = $"https://{host}", user = "jarvis", password, skipTest = true }
+            (host, password) =>
+                new
+                {
+                    address = $"https://{host}",
+                    user = "jarvis",
+                    password,
+                    skipTest = true,
+                }
         ) with
         {
             IsOptional = true,
@@ -72,12 +91,18 @@ internal sealed record ConnectionCase(
             "frigate",
             "broker-password",
             "/api/cameras/settings/nvr",
-            host => new(new("https://frigate.test"), null, null, new(new($"mqtts://{host}"), "jarvis", null, "frigate")),
+            host =>
+                new(new("https://frigate.test"), null, null, new(new($"mqtts://{host}"), "jarvis", null, "frigate")),
             (host, password) =>
                 new
                 {
                     address = "https://frigate.test",
-                    broker = new { address = $"mqtts://{host}", user = "jarvis", password },
+                    broker = new
+                    {
+                        address = $"mqtts://{host}",
+                        user = "jarvis",
+                        password,
+                    },
                     skipTest = true,
                 }
         ) with
@@ -89,14 +114,16 @@ internal sealed record ConnectionCase(
             "token",
             "/api/pbs/vault",
             host => new("vault", "Vault", new($"https://{host}/"), null, false),
-            (host, token) => new { name = "Vault", address = host, token }
+            (host, token) =>
+                new
+                {
+                    name = "Vault",
+                    address = host,
+                    token,
+                }
         ),
-        Create<OidcSettings>(
-            "oidc-provider",
-            "client-secret",
-            "/api/oidc",
-            CreateProvider,
-            (host, clientSecret) => new { settings = CreateProvider(host), clientSecret }
+        Create<OidcSettings>("oidc-provider", "client-secret", "/api/oidc", CreateProvider, (host, clientSecret) =>
+            new { settings = CreateProvider(host), clientSecret }
         ) with
         {
             Test = ("/api/oidc/test", host => new { settings = CreateProvider(host) }),
@@ -106,15 +133,16 @@ internal sealed record ConnectionCase(
             "model",
             "key",
             "/api/models/Local",
-            host => new()
-            {
-                Name = "Local",
-                Kind = ModelKind.OpenAi,
-                Address = new($"https://{host}/v1"),
-                Model = "small",
-                ContextTokens = 8_192,
-                MaxOutputTokens = 1_024,
-            },
+            host =>
+                new()
+                {
+                    Name = "Local",
+                    Kind = ModelKind.OpenAi,
+                    Address = new($"https://{host}/v1"),
+                    Model = "small",
+                    ContextTokens = 8_192,
+                    MaxOutputTokens = 1_024,
+                },
             (host, key) =>
                 new
                 {
@@ -129,7 +157,12 @@ internal sealed record ConnectionCase(
                 }
         ) with
         {
-            Test = ("/api/models/available", host => new { name = "Local", kind = "openAi", address = $"https://{host}/v1" }),
+            Test = ("/api/models/available", host => new
+            {
+                name = "Local",
+                kind = "openAi",
+                address = $"https://{host}/v1",
+            }),
             IsOptional = true,
         },
         Create<ChannelSettings>(
@@ -137,11 +170,22 @@ internal sealed record ConnectionCase(
             "token",
             "/api/notifications/channels/1",
             host => new(1, "gotify", "Phone", new Dictionary<string, string> { ["url"] = $"https://{host}" }),
-            (host, token) => new { kind = "gotify", name = "Phone", values = new { url = $"https://{host}", token = token ?? "" } }
+            (host, token) =>
+                new
+                {
+                    kind = "gotify",
+                    name = "Phone",
+                    values = new { url = $"https://{host}", token = token ?? "" },
+                }
         ),
     ];
 
-    private static OidcSettings CreateProvider(string host) => OidcRig.CreateSettings($"https://{host}") with { Enabled = false, Mappings = [] };
+    private static OidcSettings CreateProvider(string host) =>
+        OidcRig.CreateSettings($"https://{host}") with
+        {
+            Enabled = false,
+            Mappings = [],
+        };
 
     private static ConnectionCase Create<T>(
         string kind,

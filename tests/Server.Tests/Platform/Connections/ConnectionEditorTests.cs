@@ -73,7 +73,10 @@ public sealed class ConnectionEditorTests
         await SaveAsync(server, Form with { Password = "old" });
         var db = server.Services.GetRequiredService<AppDb>();
         await db.WriteAsync(
-            database => database.Run("CREATE TRIGGER full BEFORE INSERT ON secrets BEGIN SELECT RAISE(ABORT, 'disk full'); END"),
+            database =>
+                database.Run(
+                    "CREATE TRIGGER full BEFORE INSERT ON secrets BEGIN SELECT RAISE(ABORT, 'disk full'); END"
+                ),
             Cancellation
         );
 

@@ -70,7 +70,12 @@ public sealed class ConnectionSecretTests : IDisposable
         }
 
         // A secret that is entered in a stale form does not follow the merge to the address that someone else has saved.
-        var (status, problem) = await SendAsync(HttpMethod.Put, connection.Path, connection.CreateForm(First, ThirdSecret), loaded);
+        var (status, problem) = await SendAsync(
+            HttpMethod.Put,
+            connection.Path,
+            connection.CreateForm(First, ThirdSecret),
+            loaded
+        );
         Assert.True(status is HttpStatusCode.PreconditionFailed, problem);
         Assert.Contains($"\"changedFields\":[\"{connection.SecretName}\"]", problem, StringComparison.Ordinal);
 
@@ -94,7 +99,10 @@ public sealed class ConnectionSecretTests : IDisposable
         async Task AssertMustBeEnteredAsync(HttpMethod method, string path, object form)
         {
             var response = await SendAsync(method, path, form, null);
-            Assert.True(response.Status is HttpStatusCode.BadRequest or HttpStatusCode.UnprocessableEntity, response.Body);
+            Assert.True(
+                response.Status is HttpStatusCode.BadRequest or HttpStatusCode.UnprocessableEntity,
+                response.Body
+            );
             Assert.Contains("belongs to another address", response.Body, StringComparison.Ordinal);
         }
 
@@ -104,7 +112,12 @@ public sealed class ConnectionSecretTests : IDisposable
             Assert.True(response.Status is HttpStatusCode.OK or HttpStatusCode.NoContent, response.Body);
         }
 
-        async Task<(HttpStatusCode Status, string Body)> SendAsync(HttpMethod method, string path, object? body, long? version)
+        async Task<(HttpStatusCode Status, string Body)> SendAsync(
+            HttpMethod method,
+            string path,
+            object? body,
+            long? version
+        )
         {
             using var request = new HttpRequestMessage(method, path);
             request.Content = body is null ? null : JsonContent.Create(body, options: JsonSerializerOptions.Web);

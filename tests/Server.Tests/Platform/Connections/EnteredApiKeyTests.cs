@@ -10,7 +10,11 @@ public sealed class EnteredApiKeyTests
     [InlineData("", "", null)]
     [InlineData(" ", "", null)]
     [InlineData("two words", null, "white space")]
-    public void A_key_is_cleaned_and_an_empty_one_stays_apart_from_a_missing_one(string? entered, string? key, string? error)
+    public void A_key_is_cleaned_and_an_empty_one_stays_apart_from_a_missing_one(
+        string? entered,
+        string? key,
+        string? error
+    )
     {
         var result = EnteredApiKey.Read(entered, "CODE");
 

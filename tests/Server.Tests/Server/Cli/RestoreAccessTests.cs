@@ -142,14 +142,19 @@ public sealed class RestoreAccessTests : IDisposable
         await policies.SaveAsync(new(RequiredForViewers: true, OperatorPasskeyApproval: true), Cancellation);
         var backup = await BackUpAsync(server);
         var lab = new AccessScope { Pools = ["lab"] };
-        await server.Services.GetRequiredService<UserService>().SetAccessAsync("ada", AccountRole.Operator, lab, "admin", Cancellation);
+        await server
+            .Services.GetRequiredService<UserService>()
+            .SetAccessAsync("ada", AccountRole.Operator, lab, "admin", Cancellation);
         await policies.SaveAsync(new(RequiredForOperators: true), Cancellation);
         await server.DisposeAsync();
 
         await RestoreAsync(backup);
 
         Assert.Equal(lab, Assert.Single(ReadDocuments(StoredSchedule.Kind)).Scope);
-        Assert.Equal([new(RequiredForViewers: true, RequiredForOperators: true)], ReadDocuments(SecondFactorPolicy.Kind));
+        Assert.Equal(
+            [new(RequiredForViewers: true, RequiredForOperators: true)],
+            ReadDocuments(SecondFactorPolicy.Kind)
+        );
     }
 
     [Fact]
@@ -162,7 +167,9 @@ public sealed class RestoreAccessTests : IDisposable
         var reminder = StandingRequest.CreateReminder("ada", "Renew the domain", now.AddDays(1), now);
         await server.Services.GetRequiredService<StandingRequestStore>().AddAsync(reminder, Cancellation);
         var backup = await BackUpAsync(server);
-        await server.Services.GetRequiredService<UserService>().RemoveAsync("ada", "admin", takeWallLinks: false, Cancellation);
+        await server
+            .Services.GetRequiredService<UserService>()
+            .RemoveAsync("ada", "admin", takeWallLinks: false, Cancellation);
         await server.DisposeAsync();
 
         var run = await RestoreAsync(backup);

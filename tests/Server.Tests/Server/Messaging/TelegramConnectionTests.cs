@@ -50,7 +50,13 @@ public sealed class TelegramConnectionTests
         var response = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         rig.Api.GetMeDelay = response.Task;
 
-        var turningOn = settings.SaveAsync("", new() { Enabled = true, ChannelId = rig.ChannelId }, null, "admin", Cancellation);
+        var turningOn = settings.SaveAsync(
+            "",
+            new() { Enabled = true, ChannelId = rig.ChannelId },
+            null,
+            "admin",
+            Cancellation
+        );
         var turningOff = settings.SaveAsync("", new() { Enabled = false }, null, "admin", Cancellation);
         response.SetResult();
 

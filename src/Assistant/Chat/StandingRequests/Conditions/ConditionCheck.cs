@@ -16,11 +16,7 @@ internal sealed record ConditionResult(bool HasData, string? Report)
 /// <param name="request">The request.</param>
 /// <param name="clusters">The visible clusters that the request is about.</param>
 /// <param name="now">The time of the check.</param>
-internal abstract class ConditionCheck(
-    StandingRequest request,
-    IReadOnlyList<LiveCluster> clusters,
-    DateTimeOffset now
-)
+internal abstract class ConditionCheck(StandingRequest request, IReadOnlyList<LiveCluster> clusters, DateTimeOffset now)
 {
     private const int MaxMissedPolls = 6;
 

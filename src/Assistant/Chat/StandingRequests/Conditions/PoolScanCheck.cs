@@ -5,11 +5,8 @@ using Jarvis.Safety;
 namespace Jarvis.Assistant.Chat;
 
 /// <summary>Waits until the resilvers or scrubs of ZFS pools have ended: those that are running, or else the next ones.</summary>
-internal sealed class PoolScanCheck(
-    StandingRequest request,
-    IReadOnlyList<LiveCluster> clusters,
-    DateTimeOffset now
-) : ConditionCheck(request, clusters, now)
+internal sealed class PoolScanCheck(StandingRequest request, IReadOnlyList<LiveCluster> clusters, DateTimeOffset now)
+    : ConditionCheck(request, clusters, now)
 {
     private const int MaxStatusLength = 200;
 

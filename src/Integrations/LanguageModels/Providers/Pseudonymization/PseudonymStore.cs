@@ -61,7 +61,11 @@ internal sealed partial class PseudonymStore(
         return known;
     }
 
-    private static void Add(SqliteConnection connection, IEnumerable<(string Kind, string Name)> entries, bool evictAddresses)
+    private static void Add(
+        SqliteConnection connection,
+        IEnumerable<(string Kind, string Name)> entries,
+        bool evictAddresses
+    )
     {
         if (evictAddresses)
         {

@@ -10,9 +10,8 @@ internal sealed class DeviceNameResolver(ClusterReaders readers, NodeStorageProb
     public static Evidence AddMentions(Evidence item) =>
         item with
         {
-            LiveValue = GuestMentionFinder.Find(
-                item.Value,
-                (_, name) => item.Value.Contains($" of {name})", StringComparison.Ordinal)
+            LiveValue = GuestMentionFinder.Find(item.Value, (_, name) =>
+                item.Value.Contains($" of {name})", StringComparison.Ordinal)
             ),
         };
 

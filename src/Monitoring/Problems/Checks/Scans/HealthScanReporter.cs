@@ -138,7 +138,10 @@ internal sealed class HealthScanReporter(
             : CreateReport(cluster, stored.At, recommendations, active, stored.NotChecked);
     }
 
-    private static List<Recommendation> SelectRecommendations(LiveCluster cluster, IEnumerable<Recommendation> current) =>
+    private static List<Recommendation> SelectRecommendations(
+        LiveCluster cluster,
+        IEnumerable<Recommendation> current
+    ) =>
         [
             .. current
                 .Where(f => f.Cluster == cluster.Key && f.State is not RecommendationState.Dismissed)

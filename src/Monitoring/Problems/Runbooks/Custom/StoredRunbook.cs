@@ -9,7 +9,11 @@ internal sealed record StoredRunbook(string Name, string Yaml, string UpdatedBy,
 {
     /// <summary>The text is one value, so two changes of it conflict: a merged runbook would be one that nobody has read.</summary>
     public static DocumentKind<StoredRunbook> Kind { get; } =
-        new("custom-runbook", CustomRunbookJson.Default.StoredRunbook) { Id = runbook => runbook.Name, IsEditable = true };
+        new("custom-runbook", CustomRunbookJson.Default.StoredRunbook)
+        {
+            Id = runbook => runbook.Name,
+            IsEditable = true,
+        };
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]

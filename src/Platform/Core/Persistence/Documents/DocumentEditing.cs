@@ -60,7 +60,12 @@ internal static class DocumentEditing
         where T : class => MergeEdit(documents, connection, documents.Kind.GetId(value), version, _ => value);
 
     /// <summary>Refuses any other than the current version, for a request that cannot be merged, such as a deletion.</summary>
-    public static ApiError? CheckVersion<T>(this Documents<T> documents, SqliteConnection connection, string id, long? version)
+    public static ApiError? CheckVersion<T>(
+        this Documents<T> documents,
+        SqliteConnection connection,
+        string id,
+        long? version
+    )
         where T : class
     {
         var stored = FindIntact(documents, DocumentRows.Find(connection, documents.Kind.Name, id));
@@ -132,9 +137,13 @@ internal static class DocumentEditing
 
         // Two changes that are each valid can be invalid together.
         var merged = documents.TryParse(json);
-        return merged is null
+        return
+            merged is null
             || Validate(documents, merged, row) is not null
-            || (DiffersInLinkedFields(documents, merged, edited.Value) && DiffersInLinkedFields(documents, merged, current!))
+            || (
+                DiffersInLinkedFields(documents, merged, edited.Value)
+                && DiffersInLinkedFields(documents, merged, current!)
+            )
             ? EditConflict.Changed(Compare(documents, loaded, current!), currentVersion)
             : new Versioned<T>(merged, currentVersion);
     }
@@ -171,7 +180,11 @@ internal static class DocumentEditing
         }
 
         return DocumentTable<T>.IsTooLarge(JsonSerializer.Serialize(value, documents.Kind.Json), stored)
-            ? new(StatusCodes.Status413PayloadTooLarge, "TOO_LARGE", "These settings are too large. Remove some entries.")
+            ? new(
+                StatusCodes.Status413PayloadTooLarge,
+                "TOO_LARGE",
+                "These settings are too large. Remove some entries."
+            )
             : null;
     }
 
@@ -179,7 +192,9 @@ internal static class DocumentEditing
         where T : class =>
         Compare(documents, first, second)
             .Select(path => $"{path.Replace('[', '.')}.")
-            .Any(path => documents.Kind.LinkedFields.Any(linked => path.StartsWith($"{linked}.", StringComparison.Ordinal)));
+            .Any(path =>
+                documents.Kind.LinkedFields.Any(linked => path.StartsWith($"{linked}.", StringComparison.Ordinal))
+            );
 
     private static List<string> Compare<T>(Documents<T> documents, T first, T second)
         where T : class => JsonMerge.Compare(documents.ToJson(first), documents.ToJson(second));

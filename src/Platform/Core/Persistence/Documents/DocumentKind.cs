@@ -71,7 +71,11 @@ internal sealed record DocumentKind<T>(string Name, JsonTypeInfo<T> Json)
 /// <param name="MaxPerCluster">How many are kept, apart from the open ones.</param>
 /// <param name="GetTime">Returns the time that decides which are the oldest.</param>
 /// <param name="IsOpen">Whether a document is still in use, and so never deleted.</param>
-internal sealed record DocumentRetention<T>(int MaxPerCluster, Func<T, DateTimeOffset> GetTime, Func<T, bool>? IsOpen = null);
+internal sealed record DocumentRetention<T>(
+    int MaxPerCluster,
+    Func<T, DateTimeOffset> GetTime,
+    Func<T, bool>? IsOpen = null
+);
 
 /// <summary>A value with the version of its document. Version 0 is a default that is not stored.</summary>
 internal sealed record Versioned<T>(T Value, long Version);

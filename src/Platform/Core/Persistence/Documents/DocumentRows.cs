@@ -28,20 +28,37 @@ internal static class DocumentRows
     public static DocumentRow? FindEarlier(SqliteConnection connection, string kind, string id, long version) =>
         connection.QueryFirstOrDefault<DocumentRow>(
             "SELECT id, version, json FROM document_history WHERE kind = @kind AND id = @id AND version = @version",
-            new { kind, id, version }
+            new
+            {
+                kind,
+                id,
+                version,
+            }
         );
 
     public static IEnumerable<DocumentRow> List(SqliteConnection connection, string kind, DocumentFilter filter) =>
         connection.Query<DocumentRow>(
             $"SELECT id, version, json FROM documents WHERE {Matches} ORDER BY position",
-            new { kind, filter.Cluster, filter.Vmid, filter.Owner }
+            new
+            {
+                kind,
+                filter.Cluster,
+                filter.Vmid,
+                filter.Owner,
+            }
         );
 
     public static List<string> ListIds(SqliteConnection connection, string kind, DocumentFilter filter) =>
         connection
             .Query<string>(
                 $"SELECT id FROM documents WHERE {Matches} ORDER BY position",
-                new { kind, filter.Cluster, filter.Vmid, filter.Owner }
+                new
+                {
+                    kind,
+                    filter.Cluster,
+                    filter.Vmid,
+                    filter.Owner,
+                }
             )
             .ToList();
 
@@ -53,7 +70,16 @@ internal static class DocumentRows
             ON CONFLICT (kind, id) DO UPDATE
             SET cluster = @Cluster, vmid = @Vmid, owner = @Owner, version = @Version, json = @Json
             """,
-            new { kind, row.Id, links.Cluster, links.Vmid, links.Owner, row.Version, row.Json }
+            new
+            {
+                kind,
+                row.Id,
+                links.Cluster,
+                links.Vmid,
+                links.Owner,
+                row.Version,
+                row.Json,
+            }
         );
 
     /// <summary>Keeps a version that is replaced. The rows are deleted with their document.</summary>
@@ -64,7 +90,14 @@ internal static class DocumentRows
             DELETE FROM document_history WHERE kind = @kind AND id = @Id AND version NOT IN
                 (SELECT version FROM document_history WHERE kind = @kind AND id = @Id ORDER BY version DESC LIMIT @limit)
             """,
-            new { kind, row.Id, row.Version, row.Json, limit = MaxEarlierVersions }
+            new
+            {
+                kind,
+                row.Id,
+                row.Version,
+                row.Json,
+                limit = MaxEarlierVersions,
+            }
         );
 
     public static bool Delete(SqliteConnection connection, string kind, string id) =>

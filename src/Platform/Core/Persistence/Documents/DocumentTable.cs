@@ -31,7 +31,12 @@ internal class DocumentTable<T>(DocumentKind<T> kind)
 
     /// <inheritdoc cref="List"/>
     public List<Versioned<T>> ListVersioned(SqliteConnection connection, DocumentFilter? filter = null) =>
-        [.. DocumentRows.List(connection, kind.Name, filter ?? DocumentFilter.All).Select(TryParse).OfType<Versioned<T>>()];
+        [
+            .. DocumentRows
+                .List(connection, kind.Name, filter ?? DocumentFilter.All)
+                .Select(TryParse)
+                .OfType<Versioned<T>>(),
+        ];
 
     /// <summary>Returns the IDs without reading the documents, so it includes the damaged ones.</summary>
     public List<string> ListIds(SqliteConnection connection, DocumentFilter? filter = null) =>
@@ -53,11 +58,16 @@ internal class DocumentTable<T>(DocumentKind<T> kind)
         var json = JsonSerializer.Serialize(value, kind.Json);
         if (IsTooLarge(json, stored))
         {
-            throw new DocumentException($"The document '{kind.Name}/{id}' is larger than {DocumentRows.MaxBytes} bytes.");
+            throw new DocumentException(
+                $"The document '{kind.Name}/{id}' is larger than {DocumentRows.MaxBytes} bytes."
+            );
         }
 
         // The result is what a restart would read.
-        var saved = new Versioned<T>(JsonSerializer.Deserialize(json, kind.Json)!, DocumentRows.NextVersion(connection));
+        var saved = new Versioned<T>(
+            JsonSerializer.Deserialize(json, kind.Json)!,
+            DocumentRows.NextVersion(connection)
+        );
         if (kind.IsEditable && stored is not null)
         {
             DocumentRows.SaveEarlier(connection, kind.Name, stored);
@@ -166,7 +176,9 @@ internal class DocumentTable<T>(DocumentKind<T> kind)
     {
         if (kind.GetId(value) != id)
         {
-            throw new InvalidOperationException($"The ID of '{kind.Name}/{id}' cannot change. Delete it and save another.");
+            throw new InvalidOperationException(
+                $"The ID of '{kind.Name}/{id}' cannot change. Delete it and save another."
+            );
         }
     }
 

@@ -17,7 +17,9 @@ internal interface IDocuments
 /// unavailable. Those that take a connection are for use inside <see cref="AppDb.WriteAsync{T}"/>, and
 /// <see cref="DocumentEditing"/> saves what users enter.
 /// </summary>
-internal sealed class Documents<T>(DocumentKind<T> kind, AppDb db, ILogger? log = null) : DocumentTable<T>(kind), IDocuments
+internal sealed class Documents<T>(DocumentKind<T> kind, AppDb db, ILogger? log = null)
+    : DocumentTable<T>(kind),
+        IDocuments
     where T : class
 {
     private readonly ILogger _log = log ?? NullLogger.Instance;

@@ -14,7 +14,11 @@ internal static class JsonMerge
     private static readonly JsonElement EmptyObject = JsonElement.Parse("{}");
 
     /// <summary>Returns the merged JSON, and the paths that both sides have changed in different ways.</summary>
-    public static (string Json, List<string> Conflicts) Merge(JsonElement original, JsonElement mine, JsonElement theirs)
+    public static (string Json, List<string> Conflicts) Merge(
+        JsonElement original,
+        JsonElement mine,
+        JsonElement theirs
+    )
     {
         List<string> conflicts = [];
         return (MergeValue(original, mine, theirs, "", conflicts).GetRawText(), conflicts);
@@ -148,7 +152,9 @@ internal static class JsonMerge
         }
 
         return KeyFields
-            .Select(field => values.Select(list => ListItems(list, field)).OfType<OrderedDictionary<string, JsonElement>>().ToList())
+            .Select(field =>
+                values.Select(list => ListItems(list, field)).OfType<OrderedDictionary<string, JsonElement>>().ToList()
+            )
             .FirstOrDefault(lists => lists.Count == values.Length);
     }
 

@@ -142,7 +142,11 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
             },
             admin
         );
-        Assert.Contains("Enter the API key of the model Qwen 2.5 again", moved.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "Enter the API key of the model Qwen 2.5 again",
+            moved.GetProperty("detail").GetString(),
+            StringComparison.Ordinal
+        );
         outputs.Add(
             $"{await SendAsync(server, HttpMethod.Put, "/api/models/Qwen 2.5", 200, qwen with { key = null }, admin)}"
         );
@@ -208,7 +212,10 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
         """{"kind":"openAi","provider":"gemini","address":"http://127.0.0.1:1","model":"m"}""",
         "Gemini needs an API key"
     )]
-    [InlineData("""{"kind":"claude","model":"claude-sonnet-5-5","key":"two words"}""", "found white space inside the key")]
+    [InlineData(
+        """{"kind":"claude","model":"claude-sonnet-5-5","key":"two words"}""",
+        "found white space inside the key"
+    )]
     [InlineData("""{"kind":"openAi","model":"m","address":"http://127.0.0.1:1/v1"}""", "Enter a name")]
     [InlineData(
         """{"kind":"openAi","name":"../up","model":"m","address":"http://127.0.0.1:1/v1"}""",

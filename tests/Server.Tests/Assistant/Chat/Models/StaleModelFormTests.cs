@@ -26,10 +26,21 @@ public sealed class StaleModelFormTests
         var version = (await admin.PostAsync("/api/models", form with { key = FakeLlm.Key }))["models"]![0]!["version"];
 
         await admin.SaveFormAsync("/api/models/Qwen", form with { contextTokens = 20_000 }, version);
-        var saved = await admin.SaveFormAsync("/api/models/Qwen", form with { hideNames = true, skipTest = false }, version);
+        var saved = await admin.SaveFormAsync(
+            "/api/models/Qwen",
+            form with
+            {
+                hideNames = true,
+                skipTest = false,
+            },
+            version
+        );
 
         var model = saved["models"]![0]!;
-        Assert.Equal((20_000, true, true), ((int)model["contextTokens"]!, (bool)model["hideNames"]!, (bool)model["hasKey"]!));
+        Assert.Equal(
+            (20_000, true, true),
+            ((int)model["contextTokens"]!, (bool)model["hideNames"]!, (bool)model["hasKey"]!)
+        );
     }
 
     [Fact]
@@ -50,8 +61,23 @@ public sealed class StaleModelFormTests
         };
         var version = (await admin.PostAsync("/api/models", form))["models"]![0]!["version"];
 
-        await admin.SaveFormAsync("/api/models/Qwen", form with { address = $"{new Uri(second.Address, "/v1")}" }, version);
-        await admin.SaveFormAsync("/api/models/Qwen", form with { hideNames = false }, version, HttpStatusCode.PreconditionFailed);
+        await admin.SaveFormAsync(
+            "/api/models/Qwen",
+            form with
+            {
+                address = $"{new Uri(second.Address, "/v1")}",
+            },
+            version
+        );
+        await admin.SaveFormAsync(
+            "/api/models/Qwen",
+            form with
+            {
+                hideNames = false,
+            },
+            version,
+            HttpStatusCode.PreconditionFailed
+        );
 
         Assert.True((bool)(await admin.GetAsync("/api/models"))["models"]![0]!["hideNames"]!);
     }

@@ -129,11 +129,17 @@ public sealed class ClusterChangeTests
             .Server.Services.GetRequiredService<AppDb>()
             .WriteAsync(
                 connection =>
-                    connection.Run("CREATE TRIGGER full BEFORE INSERT ON secrets BEGIN SELECT RAISE(ABORT, 'disk full'); END"),
+                    connection.Run(
+                        "CREATE TRIGGER full BEFORE INSERT ON secrets BEGIN SELECT RAISE(ABORT, 'disk full'); END"
+                    ),
                 Cancellation
             );
 
-        using var rejected = await rig.RequestAsync(HttpMethod.Patch, "/api/clusters/lab", new { name = "Other", token });
+        using var rejected = await rig.RequestAsync(
+            HttpMethod.Patch,
+            "/api/clusters/lab",
+            new { name = "Other", token }
+        );
 
         await ProblemResponse.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", rejected);
         Assert.Equal(host.Token, await ReadTokenAsync(rig));
@@ -158,7 +164,11 @@ public sealed class ClusterChangeTests
         Assert.Equal(["the API token of the cluster Other"], connections.ListLostSecrets());
         using var refused = await rig.RequestAsync(HttpMethod.Patch, "/api/clusters/lab", new { address });
         await ProblemResponse.AssertAsync(HttpStatusCode.UnprocessableEntity, "TOKEN_NEEDED", refused);
-        using var moved = await rig.RequestAsync(HttpMethod.Patch, "/api/clusters/lab", new { address, token = host.Token });
+        using var moved = await rig.RequestAsync(
+            HttpMethod.Patch,
+            "/api/clusters/lab",
+            new { address, token = host.Token }
+        );
 
         Assert.Equal(HttpStatusCode.OK, moved.StatusCode);
         Assert.Empty(connections.ListLostSecrets());

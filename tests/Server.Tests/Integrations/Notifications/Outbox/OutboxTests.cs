@@ -552,7 +552,11 @@ public sealed class OutboxTests
             },
             HttpStatusCode.BadRequest
         );
-        Assert.Contains("Enter the application token of the notification channel Gotify again", moved.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "Enter the application token of the notification channel Gotify again",
+            moved.GetProperty("detail").GetString(),
+            StringComparison.Ordinal
+        );
         await rig.SendAsync(
             HttpMethod.Put,
             $"/channels/{id}",

@@ -37,7 +37,10 @@ public sealed class HostConfigTests
         Assert.Equal("version 1", Encoding.UTF8.GetString(HostConfigArchive.Read(oldest!.Archive)[0].Content.Span));
         var payloads = await server
             .Services.GetRequiredService<AppDb>()
-            .ReadAsync(connection => connection.Query<string>("SELECT payload FROM host_config_versions").ToList(), Cancellation);
+            .ReadAsync(
+                connection => connection.Query<string>("SELECT payload FROM host_config_versions").ToList(),
+                Cancellation
+            );
         Assert.All(payloads, payload => Assert.StartsWith("jarvis-secret:", payload, StringComparison.Ordinal));
     }
 

@@ -163,7 +163,12 @@ public sealed class HardwareCheckTests
                     AlertKinds.DiskHealth,
                     "pve1",
                     "disk",
-                    [.. disks.Select(disk => new ComponentHealth(disk.Path, "failed", true) { FailedIds = [disk.Serial] })],
+                    [
+                        .. disks.Select(disk => new ComponentHealth(disk.Path, "failed", true)
+                        {
+                            FailedIds = [disk.Serial],
+                        }),
+                    ],
                     []
                 )
                 .Select(condition => condition.Item!);

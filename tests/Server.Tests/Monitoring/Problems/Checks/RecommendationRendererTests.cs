@@ -88,8 +88,16 @@ public sealed class RecommendationRendererTests
         Recommendation[] rows =
         [
             own,
-            own with { Target = "guest/101" },
-            own with { Kind = "backup-guest-no-job", Rank = 4, Target = "cluster" },
+            own with
+            {
+                Target = "guest/101",
+            },
+            own with
+            {
+                Kind = "backup-guest-no-job",
+                Rank = 4,
+                Target = "cluster",
+            },
         ];
 
         var groups = WeeklyReportBuilder.Group(rows, AuditFixture.Now);
@@ -123,8 +131,14 @@ public sealed class RecommendationRendererTests
     public void A_user_with_a_scope_gets_no_evidence_that_names_another_guest()
     {
         var facts = CreateFacts(2);
-        var found = Find(facts, NoEfiDisk) with { Evidence = [new("same IP address as", "web (101)"), new("bios", "ovmf")] };
-        IProjectedEntry<Recommendation> stored = RecommendationRenderer.AddMentions(found, new ClusterSnapshot(0, facts.View));
+        var found = Find(facts, NoEfiDisk) with
+        {
+            Evidence = [new("same IP address as", "web (101)"), new("bios", "ovmf")],
+        };
+        IProjectedEntry<Recommendation> stored = RecommendationRenderer.AddMentions(
+            found,
+            new ClusterSnapshot(0, facts.View)
+        );
 
         Assert.Equal("bios", Assert.Single(stored.WithoutDiagnosis().Evidence).Label);
     }
@@ -133,7 +147,10 @@ public sealed class RecommendationRendererTests
     private static AuditFacts CreateFacts(int guestCount)
     {
         var facts = AuditFixture.Create("'guest/100':{'agent':null,'bios':'ovmf'}");
-        var guests = Enumerable.Range(100, guestCount).Select(vmid => facts.View.Guests[0] with { Vmid = vmid }).ToList();
+        var guests = Enumerable
+            .Range(100, guestCount)
+            .Select(vmid => facts.View.Guests[0] with { Vmid = vmid })
+            .ToList();
         var responses = facts.Responses.ToDictionary();
         guests.ForEach(guest => responses[AuditFacts.GetTarget(guest)] = facts.Responses[AuditFixture.Vm]);
         return facts with { View = facts.View with { Guests = guests }, Responses = responses };

@@ -91,7 +91,11 @@ public sealed class WeeklyReportTests
     [InlineData(-5, 1)]
     public void A_node_that_booted_while_the_cluster_was_unreachable_was_off(int bootHour, double expected)
     {
-        ObservedInterval[] observed = [new(From, From.AddHours(1), true), new(From.AddHours(3), From.AddHours(5), true)];
+        ObservedInterval[] observed =
+        [
+            new(From, From.AddHours(1), true),
+            new(From.AddHours(3), From.AddHours(5), true),
+        ];
         StatusChange[] changes = [new(From.AddHours(3.1), false) { BootedAt = From.AddHours(bootHour) }];
         var unreachable = new DowntimePeriod(From.AddHours(1), From.AddHours(3.1));
 

@@ -66,7 +66,8 @@ public sealed class LastKnownStateTests
 
         // A row that is deleted behind the store's back stays away, because nothing has changed.
         await db.WriteAsync(
-            connection => connection.Run("DELETE FROM last_known_states WHERE cluster = 'extra' AND target = 'guest/100'"),
+            connection =>
+                connection.Run("DELETE FROM last_known_states WHERE cluster = 'extra' AND target = 'guest/100'"),
             RemediationRig.Cancellation
         );
         await rig.AdvanceAsync(TimeSpan.FromMinutes(1), 2);

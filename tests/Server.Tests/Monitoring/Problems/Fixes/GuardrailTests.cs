@@ -20,10 +20,18 @@ public sealed class GuardrailTests
     [Theory]
     [InlineData("backup", null, "guest-102 (102) is locked (backup).")]
     [InlineData(null, "started", "guest-102 (102) is managed by HA (started).")]
-    public async Task A_blocked_restart_has_the_full_name_of_its_guest(string? lockName, string? haState, string expected)
+    public async Task A_blocked_restart_has_the_full_name_of_its_guest(
+        string? lockName,
+        string? haState,
+        string expected
+    )
     {
         var guest = TrackerHarness.CreateGuest(102) with { Lock = lockName, HaState = haState };
-        var view = CreateSnapshot(quorate: true).View with { Nodes = [TrackerHarness.CreateNode("pve1")], Guests = [guest] };
+        var view = CreateSnapshot(quorate: true).View with
+        {
+            Nodes = [TrackerHarness.CreateNode("pve1")],
+            Guests = [guest],
+        };
         var context = Unblocked.RunbookContext with { Snapshot = new(1, view) };
 
         var plan = await Restart.PlanAsync(context, TestContext.Current.CancellationToken);

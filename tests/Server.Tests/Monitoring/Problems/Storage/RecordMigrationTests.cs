@@ -61,7 +61,10 @@ public sealed class RecordMigrationTests : IDisposable
     [Fact]
     public async Task A_conversion_that_is_interrupted_between_an_alert_and_its_incident_continues()
     {
-        var oldAlert = OldRecordConverterTests.CreateAlert("guest-crashed", new Evidence("state", "stopped", "running"));
+        var oldAlert = OldRecordConverterTests.CreateAlert(
+            "guest-crashed",
+            new Evidence("state", "stopped", "running")
+        );
         var oldIncident = OldRecordConverterTests.CreateIncident(new Evidence("state", "stopped", "running"));
         oldAlert["clearedAt"] = oldAlert["raisedAt"]!.DeepClone();
         oldIncident["resolvedAt"] = oldIncident["openedAt"]!.DeepClone();
@@ -146,7 +149,10 @@ public sealed class RecordMigrationTests : IDisposable
         var conversion = Assert.Single(rows, row => row.Event.Type is "incident.converted");
         Assert.NotNull(await incidents.FindAsync("i", Cancellation));
 
-        await db.WriteAsync(connection => ProjectionTable.DeleteExpired(connection, "incident", conversion.Id), Cancellation);
+        await db.WriteAsync(
+            connection => ProjectionTable.DeleteExpired(connection, "incident", conversion.Id),
+            Cancellation
+        );
         Assert.Null(await incidents.FindAsync("i", Cancellation));
 
         await db.WriteAsync(connection => IncidentStore.Projection.Apply(connection, [conversion]), Cancellation);

@@ -102,7 +102,9 @@ public sealed class RestorePointMigrationTests : IDisposable
         AddSchedule("cleanup", Approve("expire_safety_snapshots", "{}"));
         AddSchedule("cleanup job", ApproveJob(("expire_safety_snapshots", "{}")));
 
-        var stored = Migrate("SELECT json_group_array(json_array(json ->> 'tool', json -> 'approval') ORDER BY id) FROM documents WHERE kind = 'schedule'");
+        var stored = Migrate(
+            "SELECT json_group_array(json_array(json ->> 'tool', json -> 'approval') ORDER BY id) FROM documents WHERE kind = 'schedule'"
+        );
 
         var expected = new JsonArray(
             new JsonArray(newTool, Approve(newTool, newArgs)),

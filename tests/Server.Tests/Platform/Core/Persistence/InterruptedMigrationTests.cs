@@ -113,17 +113,22 @@ public sealed class InterruptedMigrationTests : IDisposable
             .. Query(connection, Structure),
             .. Query(connection, "SELECT kind || ' ' || id FROM documents"),
             .. Query(connection, "SELECT concat_ws(' ', kind, id, name, value <> '') FROM secrets"),
-            .. ListTables(connection).SelectMany(table => Query(connection, $"SELECT '{table} ' || count(*) FROM \"{table}\"")),
+            .. ListTables(connection)
+                .SelectMany(table => Query(connection, $"SELECT '{table} ' || count(*) FROM \"{table}\"")),
         ];
 
-    private static List<string> Dump(DataFolder folder) =>
-        DatabaseInspector.Read(folder.File(AppDb.Name), connection =>
+    private static List<string> Dump(DataFolder folder) => DatabaseInspector.Read(folder.File(AppDb.Name), connection =>
         {
             var rows = Query(connection, "SELECT sql FROM sqlite_master WHERE sql IS NOT NULL");
             foreach (var table in ListTables(connection))
             {
-                var columns = Query(connection, $"""SELECT format('quote("%w")', name) FROM pragma_table_info('{table}')""");
-                rows.AddRange(Query(connection, $"SELECT concat_ws(' ', {string.Join(", ", columns)}) FROM \"{table}\""));
+                var columns = Query(
+                    connection,
+                    $"""SELECT format('quote("%w")', name) FROM pragma_table_info('{table}')"""
+                );
+                rows.AddRange(
+                    Query(connection, $"SELECT concat_ws(' ', {string.Join(", ", columns)}) FROM \"{table}\"")
+                );
             }
 
             return rows;

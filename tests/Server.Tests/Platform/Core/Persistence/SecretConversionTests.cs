@@ -101,7 +101,9 @@ public sealed class SecretConversionTests : IDisposable
     public async Task A_removed_secret_leaves_nothing_in_the_database_file()
     {
         List<string> values = [_database.QuerySingle<string>("SELECT token FROM pbs_servers")];
-        using (var db = new AppDb(_data, TimeProvider.System, NullLogger<AppDb>.Instance, secretConversion: _conversion))
+        using (
+            var db = new AppDb(_data, TimeProvider.System, NullLogger<AppDb>.Instance, secretConversion: _conversion)
+        )
         {
             await db.StartingAsync(TestContext.Current.CancellationToken);
             values.AddRange(db.Read(SecretRows.ListAll).Select(row => row.Value));
@@ -187,7 +189,8 @@ public sealed class SecretConversionTests : IDisposable
         _protector.WriteFile(_data.File(name), Encoding.UTF8.GetBytes(secret));
     }
 
-    private void Migrate() => AppDbMigrator.Migrate(_database, AppDbMigrator.Migrations, TimeProvider.System, _conversion);
+    private void Migrate() =>
+        AppDbMigrator.Migrate(_database, AppDbMigrator.Migrations, TimeProvider.System, _conversion);
 
     private async Task StartAsync()
     {
@@ -199,6 +202,8 @@ public sealed class SecretConversionTests : IDisposable
     private IEnumerable<string> ReadSecrets() =>
         SecretRows
             .ListAll(_database)
-            .Select(row => $"{row.Purpose}={(_protector.IsLost(row.Value) ? "lost" : _protector.Unprotect(row.Purpose, row.Value))}")
+            .Select(row =>
+                $"{row.Purpose}={(_protector.IsLost(row.Value) ? "lost" : _protector.Unprotect(row.Purpose, row.Value))}"
+            )
             .Order(StringComparer.Ordinal);
 }

@@ -4,7 +4,11 @@ import { useSnapshots } from '../dialogs/queries.ts'
 import { useOnToolRunFinished } from './useOnToolRunFinished.ts'
 
 /** A later change, a migration, the expiry or a user in Proxmox can delete a snapshot, or its guest. */
-export function useIsSnapshotGone(cluster: string, vmid: number | undefined, snapshot: string | null): boolean {
+export function useIsSnapshotGone(
+  cluster: string,
+  vmid: number | undefined,
+  snapshot: string | null,
+): boolean {
   const { data, error, refetch } = useSnapshots(cluster, vmid)
   useOnToolRunFinished(() => vmid !== undefined && void refetch())
   useRefetchOnTasks(

@@ -13,7 +13,12 @@ internal sealed class DocumentHost<T> : IDisposable
 
     public DocumentHost(string folder, DocumentKind<T> kind)
     {
-        Db = new(new(folder), new FakeTimeProvider(), NullLogger<AppDb>.Instance, beforeMigration: ProcessCaches.CopyTablesIfEmpty);
+        Db = new(
+            new(folder),
+            new FakeTimeProvider(),
+            NullLogger<AppDb>.Instance,
+            beforeMigration: ProcessCaches.CopyTablesIfEmpty
+        );
         Db.Maintain();
         _services = new ServiceCollection().AddLogging().AddSingleton(Db).AddDocuments(kind).BuildServiceProvider();
     }

@@ -44,7 +44,9 @@ internal sealed class DocumentKindCheck<T>(Documents<T> registered) : DocumentKi
         Assert.False(_kind is { Vmid: not null, Cluster: null }, "A VMID needs a cluster.");
         var sample = CreateSample(1);
         Assert.NotNull(sample);
-        Assert.All(registered.Kind.LinkedFields, path => Assert.NotNull(Follow(ToNode(CreateSample(2)), path.Split('.'))));
+        Assert.All(registered.Kind.LinkedFields, path =>
+            Assert.NotNull(Follow(ToNode(CreateSample(2)), path.Split('.')))
+        );
         Versioned<T>? edited;
         using (var host = new DocumentHost<T>(folder, _kind))
         {
@@ -61,7 +63,10 @@ internal sealed class DocumentKindCheck<T>(Documents<T> registered) : DocumentKi
 
     public override void VerifyStored(SqliteConnection connection)
     {
-        using var command = connection.Command("SELECT id, cluster, vmid, owner, json FROM documents WHERE kind = $0", Name);
+        using var command = connection.Command(
+            "SELECT id, cluster, vmid, owner, json FROM documents WHERE kind = $0",
+            Name
+        );
         using var reader = command.ExecuteReader();
         while (reader.Read())
         {
@@ -112,7 +117,10 @@ internal sealed class DocumentKindCheck<T>(Documents<T> registered) : DocumentKi
             var current = (await documents.FindAsync(id, Cancellation))!;
             var mine = await documents.PutAsync(Change(sample, fields[1], 2), loaded.Version, Cancellation);
             Assert.Equal(_kind.IsEditable, !mine.Failed);
-            AssertEqual(mine.Failed ? current : Change(current, fields[1], 2), await documents.FindAsync(id, Cancellation));
+            AssertEqual(
+                mine.Failed ? current : Change(current, fields[1], 2),
+                await documents.FindAsync(id, Cancellation)
+            );
         }
     }
 
@@ -123,21 +131,27 @@ internal sealed class DocumentKindCheck<T>(Documents<T> registered) : DocumentKi
         var guest = new GuestKey(links.Cluster ?? defaults.Text, links.Vmid ?? defaults.Number, defaults.Text);
         var user = links.Owner ?? defaults.Text;
 
-        await VerifyDeletionAsync(() => host.DeleteClusterAsync(guest.Cluster), (value, own) =>
-            own.Cluster == guest.Cluster ? null : _kind.WithoutCluster?.Invoke(value, guest.Cluster) ?? value
+        await VerifyDeletionAsync(
+            () => host.DeleteClusterAsync(guest.Cluster),
+            (value, own) =>
+                own.Cluster == guest.Cluster ? null : _kind.WithoutCluster?.Invoke(value, guest.Cluster) ?? value
         );
-        await VerifyDeletionAsync(() => host.DeleteAccountAsync(user), (value, own) =>
-            own.Owner == user ? null : _kind.WithoutAccount?.Invoke(value, user) ?? value
+        await VerifyDeletionAsync(
+            () => host.DeleteAccountAsync(user),
+            (value, own) => own.Owner == user ? null : _kind.WithoutAccount?.Invoke(value, user) ?? value
         );
-        await VerifyDeletionAsync(() => host.DeleteGuestAsync(guest), (value, own) =>
-        {
-            if ((own.Cluster ?? guest.Cluster) != guest.Cluster)
+        await VerifyDeletionAsync(
+            () => host.DeleteGuestAsync(guest),
+            (value, own) =>
             {
-                return value;
-            }
+                if ((own.Cluster ?? guest.Cluster) != guest.Cluster)
+                {
+                    return value;
+                }
 
-            return own.Vmid == guest.Vmid ? null : _kind.WithoutGuest?.Invoke(value, guest) ?? value;
-        });
+                return own.Vmid == guest.Vmid ? null : _kind.WithoutGuest?.Invoke(value, guest) ?? value;
+            }
+        );
 
         async Task VerifyDeletionAsync(Func<Task> delete, Func<T, DocumentFilter, T?> getRemainder)
         {

@@ -24,7 +24,10 @@ public sealed class DocumentKindTests : IDisposable
         var kinds = ListKinds(server);
 
         Assert.Distinct(kinds.Select(kind => kind.Name));
-        Assert.Equal(KeptKinds.Keys.Order(), kinds.Where(kind => kind.OutlivesItsCluster).Select(kind => kind.Name).Order());
+        Assert.Equal(
+            KeptKinds.Keys.Order(),
+            kinds.Where(kind => kind.OutlivesItsCluster).Select(kind => kind.Name).Order()
+        );
         await Assert.AllAsync(kinds.Select(kind => kind.Name), name =>
             kinds.Single(kind => kind.Name == name).VerifyAsync(_folder.File(name))
         );

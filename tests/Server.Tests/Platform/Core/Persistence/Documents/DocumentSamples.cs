@@ -74,7 +74,9 @@ internal sealed class DocumentSamples(int variant)
         JsonObject full = [];
         if (type.PolymorphismOptions is { DerivedTypes: [var derived, ..] } polymorphism)
         {
-            full[polymorphism.TypeDiscriminatorPropertyName] = JsonSerializer.SerializeToNode(derived.TypeDiscriminator);
+            full[polymorphism.TypeDiscriminatorPropertyName] = JsonSerializer.SerializeToNode(
+                derived.TypeDiscriminator
+            );
             type = type.Options.GetTypeInfo(derived.DerivedType);
         }
 

@@ -26,7 +26,12 @@ public sealed class DocumentStoreTests : IDisposable
     public async Task Documents_are_listed_in_the_order_of_their_creation(bool isCached)
     {
         Restart(SampleNote.Kind with { IsCached = isCached });
-        await SaveAsync(new("b") { Cluster = "lab" }, new("c"), new("a") { Cluster = "lab" }, new("b") { Cluster = "lab", Min = 1 });
+        await SaveAsync(
+            new("b") { Cluster = "lab" },
+            new("c"),
+            new("a") { Cluster = "lab" },
+            new("b") { Cluster = "lab", Min = 1 }
+        );
 
         Assert.Equal(["b", "c", "a"], await ListIdsAsync());
         Assert.Equal(["b", "a"], (await Notes.ListAsync(new("lab"), Cancellation)).Select(note => note.Id));
@@ -46,7 +51,10 @@ public sealed class DocumentStoreTests : IDisposable
         Assert.Equal(0, events);
 
         // The failing subscriber stops neither the write nor the other subscriber.
-        var forced = await _host.Db.WriteAsync(connection => Notes.Save(connection, new("a"), forceNewVersion: true), Cancellation);
+        var forced = await _host.Db.WriteAsync(
+            connection => Notes.Save(connection, new("a"), forceNewVersion: true),
+            Cancellation
+        );
         Assert.NotEqual(first.Version, forced.Version);
         Assert.Equal(1, events);
     }
@@ -71,7 +79,8 @@ public sealed class DocumentStoreTests : IDisposable
     {
         await SaveAsync(new SampleNote("a"));
         List<string> seen = [];
-        Notes.Changed += change => seen.Add($"{change.Id}: {string.Join(' ', Notes.ListCached()!.Select(note => note.Id))}");
+        Notes.Changed += change =>
+            seen.Add($"{change.Id}: {string.Join(' ', Notes.ListCached()!.Select(note => note.Id))}");
 
         await Assert.ThrowsAsync<SqliteException>(() =>
             _host.Db.WriteAsync(
@@ -143,7 +152,10 @@ public sealed class DocumentStoreTests : IDisposable
     public async Task A_damaged_document_is_reported_and_affects_no_other(bool isCached, string json)
     {
         await SaveAsync(new("a"), new("b"));
-        await _host.Db.WriteAsync(connection => connection.Run("UPDATE documents SET json = $0 WHERE id = 'a'", json), Cancellation);
+        await _host.Db.WriteAsync(
+            connection => connection.Run("UPDATE documents SET json = $0 WHERE id = 'a'", json),
+            Cancellation
+        );
         Restart(SampleNote.Kind with { IsCached = isCached, Default = id => new(id) });
 
         Assert.Equal(["b"], await ListIdsAsync());
@@ -176,7 +188,13 @@ public sealed class DocumentStoreTests : IDisposable
     {
         Restart(SampleNote.Kind with { Retention = new(2, note => note.At, note => note.Id == "open") });
 
-        await SaveAsync(Create("other", "home", 0), Create("open", "lab", 0), Create("3", "lab", 3), Create("1", "lab", 1), Create("2", "lab", 2));
+        await SaveAsync(
+            Create("other", "home", 0),
+            Create("open", "lab", 0),
+            Create("3", "lab", 3),
+            Create("1", "lab", 1),
+            Create("2", "lab", 2)
+        );
 
         Assert.Equal(["other", "open", "3", "2"], await ListIdsAsync());
 
@@ -299,5 +317,6 @@ public sealed class DocumentStoreTests : IDisposable
         }
     }
 
-    private async Task<List<string>> ListIdsAsync() => [.. (await Notes.ListAsync(Cancellation)).Select(note => note.Id)];
+    private async Task<List<string>> ListIdsAsync() =>
+        [.. (await Notes.ListAsync(Cancellation)).Select(note => note.Id)];
 }

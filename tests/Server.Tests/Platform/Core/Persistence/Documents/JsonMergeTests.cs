@@ -14,9 +14,24 @@ public sealed class JsonMergeTests
     [InlineData("[]", "[{'name':'a'}]", "[{'name':'b'}]", "[{'name':'b'},{'name':'a'}]")]
     [InlineData("[{'id':1},{'id':2}]", "[{'id':2}]", "[{'id':1},{'id':2,'a':1}]", "[{'id':2,'a':1}]")]
     [InlineData("[{'id':1}]", "[{'id':0},{'id':1}]", "[{'id':1,'a':1}]", "[{'id':0},{'id':1,'a':1}]")]
-    [InlineData("[{'id':1},{'id':2}]", "[{'id':2},{'id':1}]", "[{'id':1},{'id':2},{'id':3}]", "[{'id':2},{'id':1},{'id':3}]")]
-    [InlineData("[{'id':1,'name':'a'}]", "[{'id':1,'name':'b'}]", "[{'id':1,'name':'a','x':1}]", "[{'id':1,'name':'b','x':1}]")]
-    public void Changes_of_different_fields_and_items_are_merged(string original, string mine, string theirs, string expected)
+    [InlineData(
+        "[{'id':1},{'id':2}]",
+        "[{'id':2},{'id':1}]",
+        "[{'id':1},{'id':2},{'id':3}]",
+        "[{'id':2},{'id':1},{'id':3}]"
+    )]
+    [InlineData(
+        "[{'id':1,'name':'a'}]",
+        "[{'id':1,'name':'b'}]",
+        "[{'id':1,'name':'a','x':1}]",
+        "[{'id':1,'name':'b','x':1}]"
+    )]
+    public void Changes_of_different_fields_and_items_are_merged(
+        string original,
+        string mine,
+        string theirs,
+        string expected
+    )
     {
         var (json, conflicts) = JsonMerge.Merge(Parse(original), Parse(mine), Parse(theirs));
 
