@@ -31,6 +31,7 @@ public sealed class DataCompatibilityTests : IDisposable
     [InlineData("1e896eb7")]
     [InlineData("42d17ce2")]
     [InlineData("0.4.0")]
+    [InlineData("format-6")]
     public async Task A_released_data_folder_opens_with_all_its_data(string release)
     {
         var data = new ReleasedData(release);
@@ -41,6 +42,7 @@ public sealed class DataCompatibilityTests : IDisposable
 
     [Theory]
     [InlineData("0.4.0")]
+    [InlineData("format-6")]
     public async Task A_released_backup_restores_with_all_its_data(string release)
     {
         var data = new ReleasedData(release);
@@ -60,6 +62,7 @@ public sealed class DataCompatibilityTests : IDisposable
 
     [Theory]
     [InlineData("0.4.0")]
+    [InlineData("format-6")]
     public async Task The_runs_of_a_killed_release_are_recovered_and_its_power_plan_finishes_the_shutdown(
         string release
     )
@@ -106,6 +109,7 @@ public sealed class DataCompatibilityTests : IDisposable
     [InlineData("1e896eb7")]
     [InlineData("42d17ce2")]
     [InlineData("0.4.0")]
+    [InlineData("format-6")]
     public async Task The_runs_in_a_released_backup_are_recovered(string release)
     {
         var data = new ReleasedData(release).Interrupted;
@@ -278,6 +282,11 @@ public sealed class DataCompatibilityTests : IDisposable
             await storedWork.VerifyAsync(admin, users["olga"]);
         }
 
+        if (data.Format >= 6)
+        {
+            await VerifyEarlierVersionAsync(expected["outdatedForm"]!, admin);
+        }
+
         await VerifySafetyStateAsync(expected, admin);
         await VerifyOutgoingSecretsAsync(expected, admin, mock, time);
         await VerifyFilesAsync(expected, admin);
@@ -401,6 +410,17 @@ public sealed class DataCompatibilityTests : IDisposable
             new { version = "0.2.0", clusters = new { } },
             ("Authorization", $"Watcher {credential}")
         );
+
+    /// <summary>A form that was opened before the last edit can be merged only with the stored version that it loaded.</summary>
+    private static async Task VerifyEarlierVersionAsync(JsonNode form, JsonClient admin)
+    {
+        var path = $"{form["path"]}";
+        await JsonClient.ReadTextAsync(
+            await admin.SendAsync(HttpMethod.Put, path, form["body"], ("If-Match", $"{form["etag"]}"))
+        );
+
+        Assert.Empty(JsonSubset.FindMissing(path, form["merged"], await admin.GetAsync(path)));
+    }
 
     private static async Task VerifySafetyStateAsync(JsonNode expected, JsonClient admin)
     {

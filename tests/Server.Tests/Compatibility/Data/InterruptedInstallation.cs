@@ -82,7 +82,8 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
             }
             else
             {
-                Assert.Contains("Jarvis was updated", report.ToJsonString(), StringComparison.Ordinal);
+                var wasStopped = report.ToJsonString().Contains("Jarvis was updated", StringComparison.Ordinal);
+                Assert.Equal((int)_expected["format"]! == 5, wasStopped);
                 Assert.NotNull(report["undo"]);
             }
         }
