@@ -27,6 +27,9 @@ internal sealed class UndoChecks(JsonNode expected, SimulatorHost proxmox, TestC
             {
                 proxmox.Cluster.Read(cluster => cluster.Guests[id].Config[key] = $"{value}");
             }
+
+            using var scope = proxmox.Cluster.Enter();
+            proxmox.Cluster.Guests[id].Refresh();
         }
     }
 
