@@ -1653,6 +1653,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -1665,7 +1667,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -1678,6 +1683,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -1691,7 +1698,10 @@ export interface paths {
         readonly delete: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -2161,6 +2171,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -2173,7 +2185,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -2259,6 +2274,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -2271,7 +2288,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -2284,6 +2304,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -2745,7 +2767,10 @@ export interface paths {
         readonly patch: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path: {
                     readonly key: string;
                 };
@@ -2760,6 +2785,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -3109,6 +3136,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -3695,7 +3724,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path: {
                     readonly cluster: string;
                 };
@@ -3710,6 +3742,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -5205,6 +5239,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -5217,7 +5253,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -5230,6 +5269,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -6153,6 +6194,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -6221,7 +6264,10 @@ export interface paths {
                 readonly query?: {
                     readonly cluster?: string | null;
                 };
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -6890,7 +6936,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path: {
                     readonly name: string;
                 };
@@ -6905,6 +6954,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -6918,7 +6969,10 @@ export interface paths {
         readonly delete: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path: {
                     readonly name: string;
                 };
@@ -6929,6 +6983,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -7034,7 +7090,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -7047,6 +7106,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -7496,6 +7557,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -7508,7 +7571,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -7521,6 +7587,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -7534,7 +7602,10 @@ export interface paths {
         readonly delete: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -7543,6 +7614,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -7884,6 +7957,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -7896,7 +7971,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -7909,6 +7987,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -8240,7 +8320,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -8253,6 +8336,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -8677,7 +8762,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path: {
                     readonly id: string;
                 };
@@ -8692,6 +8780,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -8799,7 +8889,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path: {
                     readonly name: string;
                 };
@@ -8814,6 +8907,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -9110,7 +9205,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -9123,6 +9221,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -9326,7 +9426,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path: {
                     readonly key: string;
                 };
@@ -9341,6 +9444,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -9354,7 +9459,10 @@ export interface paths {
         readonly delete: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path: {
                     readonly key: string;
                 };
@@ -9794,6 +9902,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -9822,7 +9932,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path: {
                     readonly key: string;
                 };
@@ -9837,6 +9950,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -9850,7 +9965,10 @@ export interface paths {
         readonly delete: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path: {
                     readonly key: string;
                 };
@@ -10004,6 +10122,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -10110,7 +10230,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path: {
                     readonly id: number;
                 };
@@ -10125,6 +10248,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -10138,7 +10263,10 @@ export interface paths {
         readonly delete: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path: {
                     readonly id: number;
                 };
@@ -10149,6 +10277,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -10212,7 +10342,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -10225,6 +10358,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -10300,6 +10435,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -10312,7 +10449,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -10325,6 +10465,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -10911,6 +11053,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -10923,7 +11067,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -10936,6 +11083,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -11001,7 +11150,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -11014,6 +11166,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -11027,7 +11181,10 @@ export interface paths {
         readonly delete: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -11036,6 +11193,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -11600,6 +11759,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -11628,7 +11789,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -11652,7 +11816,10 @@ export interface paths {
         readonly delete: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -11720,7 +11887,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -12072,7 +12242,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -12085,6 +12258,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -12098,7 +12273,10 @@ export interface paths {
         readonly delete: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -12107,6 +12285,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -12168,7 +12348,10 @@ export interface paths {
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -12181,6 +12364,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -12194,7 +12379,10 @@ export interface paths {
         readonly delete: {
             readonly parameters: {
                 readonly query?: never;
-                readonly header?: never;
+                readonly header?: {
+                    /** @description The version that was loaded. Changes made since then are kept, or the request fails. */
+                    readonly "If-Match"?: string;
+                };
                 readonly path?: never;
                 readonly cookie?: never;
             };
@@ -12203,6 +12391,8 @@ export interface paths {
                 /** @description OK */
                 readonly 200: {
                     headers: {
+                        /** @description The version, for If-Match. */
+                        readonly ETag?: string;
                         readonly [name: string]: unknown;
                     };
                     content: {
@@ -12371,10 +12561,12 @@ export interface components {
             readonly name: string;
             /** @description The resource's cluster. A backup server's problem can affect the guests of several. */
             readonly cluster: null | string;
+            /** @description The guest was deleted, and another one has its VMID now. */
+            readonly isReplaced?: boolean;
         };
         /**
-         * @description A current or past symptom of a problem. At most one alert is active per kind and target; its severity can change while it is
-         *     active.
+         * @description A current or past symptom of a problem. At most one alert is active per kind, target and item; its severity can change
+         *     while it is active. It shows the acknowledgement and the silence of its problem.
          */
         readonly Alert: {
             /** @description A unique ID of 1 to 64 characters that is never reused. */
@@ -12385,15 +12577,19 @@ export interface components {
             /** @description `node/NAME`, `guest/VMID`, `storage/ID` or `cluster`. */
             readonly target: string;
             readonly node: null | string;
+            readonly item?: null | string;
             /** @description The display name of the target, such as `jellyfin (104)`. */
             readonly name: string;
             readonly severity: components["schemas"]["AlertSeverity"];
             /** @description A one-sentence description for users. */
             readonly summary: string;
+            /** @description Where the summary refers to guests. For the monitor's own use. */
+            readonly mentions?: null | string;
+            readonly offer?: null | components["schemas"]["ProposedCall"];
             /** @description The measurements and facts that raised the alert. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
             readonly facts?: null | components["schemas"]["JsonElement"];
-            /** @description Identifies the unrelated causes that share this alert, such as apps or sensors. */
+            /** @description Identifies the causes of this alert, such as the failed disks of a pool. */
             readonly causeKeys?: null | readonly string[];
             /** @description Identifies the thresholds under which the condition was last found. Null if it has none. */
             readonly thresholdDigest?: null | string;
@@ -12417,6 +12613,8 @@ export interface components {
             readonly cause: null | string;
             /** @description Its target is off or unreadable, so the alert shows the last measurement. */
             readonly isNotChecked?: boolean;
+            /** @description Another item of its target was already failing when it was raised, so it is notified again. */
+            readonly isFurtherFault?: boolean;
             /** @description The ID of the problem, which is the alert's own unless it has joined an earlier one. */
             readonly problemId: string;
         };
@@ -13123,6 +13321,7 @@ export interface components {
             readonly monthlyUsd: number;
             readonly dailyFixed: boolean;
             readonly monthlyFixed: boolean;
+            /** Format: int64 */
             readonly version: number;
         };
         readonly CauseCode: Hubs.CauseCode;
@@ -13245,6 +13444,7 @@ export interface components {
             };
             readonly secrets: readonly string[];
             readonly last: null | components["schemas"]["LastDeliveryAttempt"];
+            /** Format: int64 */
             readonly version: number;
         };
         /** @description The complete answer to a message. */
@@ -13379,6 +13579,10 @@ export interface components {
             readonly checkImages: boolean;
             /** @description Whether viewers can read app logs. */
             readonly logsForViewers: boolean;
+            /**
+             * Format: int64
+             * @description The version of the settings, for `If-Match`.
+             */
             readonly version: number;
         };
         /** @description A cluster in the list of clusters. */
@@ -13458,7 +13662,7 @@ export interface components {
         readonly ConfirmRequest: {
             readonly password: string;
         };
-        /** @description The address of Home Assistant and a long-lived access token. */
+        /** @description The address of Home Assistant and a long-lived access token. Null keeps the token for the same address. */
         readonly ConnectHomeRequest: {
             readonly address: string;
             readonly token?: null | string;
@@ -13566,9 +13770,10 @@ export interface components {
             readonly updatedBy: string;
             /** Format: date-time */
             readonly updatedAt: string;
+            /** Format: int64 */
+            readonly version: number;
             /** @description Likely mistakes that do not stop the runbook from running, such as a tag that no guest has. */
             readonly warnings?: null | readonly components["schemas"]["RunbookError"][];
-            readonly version: number;
         };
         /** @description A decision on an approval request. `args` replaces the requested arguments. */
         readonly DecisionRequest: {
@@ -13867,6 +14072,10 @@ export interface components {
             readonly expected: null | string;
             /** Format: date-time */
             readonly at: null | string;
+            /** @description Where the value refers to guests. For the monitor's own use. */
+            readonly mentions?: null | string;
+            /** @description Where the label refers to guests. For the monitor's own use. */
+            readonly labelMentions?: null | string;
             /** @description What the value is. The label is only for display. */
             readonly kind: components["schemas"]["EvidenceKind"];
         };
@@ -14055,6 +14264,11 @@ export interface components {
             readonly undoes: null | string;
             /** Format: uuid */
             readonly undoneBy: null | string;
+            /**
+             * Format: date-time
+             * @description When a rollback to an earlier snapshot reverted the change.
+             */
+            readonly rolledBackAt?: null | string;
             /** @description Whether the guest may still have its files. The plan of the undo checks that. */
             readonly canUndo: boolean;
             /** @description The names of the generated passwords that can still be viewed. */
@@ -14072,7 +14286,7 @@ export interface components {
         /** @enum {string} */
         readonly GuestChangeStage: "prepare" | "apply" | "check" | "restore";
         /** @enum {string} */
-        readonly GuestChangeState: "running" | "verified" | "notVerified" | "unchanged" | "restored" | "failed" | "interrupted";
+        readonly GuestChangeState: "running" | "verified" | "notVerified" | "unchanged" | "restored" | "failed" | "interrupted" | "rolledBack";
         /** @description A guest's configuration with Proxmox's keys, sorted by key. Secrets are masked. */
         readonly GuestConfigView: {
             readonly entries: readonly components["schemas"]["ConfigEntry"][];
@@ -14332,6 +14546,8 @@ export interface components {
             readonly summary: string;
             /** @description The language model that wrote the summary, or null if none was used. */
             readonly model: null | string;
+            /** @description Identifies the alerts and recommendations that the model summarized. For the monitor's own use. */
+            readonly basis?: null | string;
             /**
              * Format: int64
              * @description The cost of the summary, in millionths of a US dollar.
@@ -14494,13 +14710,17 @@ export interface components {
             readonly domains?: readonly string[];
             readonly presence?: components["schemas"]["PresenceSettingsInput"];
         };
-        /** @description The smart home configuration. The address is null if Home Assistant is not connected. The token is never returned. */
+        /**
+         * @description The smart home configuration. The address is null if Home Assistant is not connected. The token is never returned.
+         *     `ConnectionVersion` is for `If-Match` when the connection is changed.
+         */
         readonly HomeSetupView: {
             readonly link: components["schemas"]["HomeLinkView"];
             /** Format: uri */
             readonly address: null | string;
             readonly unit: string;
             readonly settings: components["schemas"]["HomeSettings"];
+            /** Format: int64 */
             readonly connectionVersion: number;
         };
         /** @description The last reported smart home state. It may be stale while the connection is not online. */
@@ -14595,8 +14815,8 @@ export interface components {
             readonly fingerprint: string;
         };
         /**
-         * @description The diagnosis and remediation of a problem. It names its subject, because it outlasts its alerts. The alerts hold the
-         *     acknowledgement, the silence and their own evidence.
+         * @description The diagnosis and fix of a problem, for one failing thing. It shows the kind, target, name and summary of its alert,
+         *     and keeps the last ones when that alert has ended.
          */
         readonly Incident: {
             /**
@@ -14610,9 +14830,12 @@ export interface components {
             readonly cluster: string;
             readonly target: string;
             readonly node: null | string;
+            readonly item?: null | string;
             readonly name: string;
+            /** @description The highest severity that its alert has had. */
             readonly severity: components["schemas"]["AlertSeverity"];
             readonly summary: string;
+            readonly mentions?: null | components["schemas"]["IncidentMentions"];
             /** @description The ID of the primary alert, followed by those of related alerts. */
             readonly alerts: readonly string[];
             /** Format: date-time */
@@ -14629,8 +14852,6 @@ export interface components {
             readonly hasNeededOperator: boolean;
             /** @description The facts that the diagnosis and the runbook added to the evidence of the primary alert. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
-            /** @description The cause keys that the alert had when the evidence was collected. */
-            readonly causeKeys?: null | readonly string[];
             /** @description Whether the guest agent responded before the problem. Null before the diagnosis. */
             readonly hadGuestAgent?: null | boolean;
             /** @description The cause that the diagnosis found without a language model. */
@@ -14662,6 +14883,13 @@ export interface components {
         /** @description The latest incidents, newest first. */
         readonly IncidentList: {
             readonly items: readonly components["schemas"]["Incident"][];
+        };
+        /** @description Where the texts of an incident refer to guests. */
+        readonly IncidentMentions: {
+            readonly summary: null | string;
+            readonly blocked: null | string;
+            readonly likelyCause: null | string;
+            readonly nextStep: null | string;
         };
         /** @enum {string} */
         readonly IncidentState: "open" | "diagnosing" | "proposed" | "acting" | "verifying" | "resolved" | "escalated";
@@ -15218,9 +15446,10 @@ export interface components {
             readonly hasCustomPrice: boolean;
             /** Format: double */
             readonly cacheReadPerMillion: null | number;
+            /** Format: int64 */
+            readonly version: number;
             /** @description Whether the model reads file content without asking. A local model always does. */
             readonly readsFiles: boolean;
-            readonly version: number;
         };
         /** @description The configured models in fallback order, and the spending caps. */
         readonly ModelsView: {
@@ -15303,6 +15532,10 @@ export interface components {
              * @description When nodes and guests were last evaluated, or null before the first evaluation.
              */
             readonly lastEvaluatedAt: null | string;
+            /**
+             * Format: int64
+             * @description The version of the rules, for `If-Match`.
+             */
             readonly version: number;
         };
         /** @description A target with its name at the time of the call, as plans and the audit log record it. */
@@ -15523,6 +15756,7 @@ export interface components {
             readonly settings: components["schemas"]["NotificationSettings"];
             readonly heartbeat: components["schemas"]["HeartbeatView"];
             readonly pushKey: string;
+            /** Format: int64 */
             readonly settingsVersion: number;
         };
         /**
@@ -15539,13 +15773,14 @@ export interface components {
             /** @description Saves the settings without testing the connection. */
             readonly skipTest?: boolean;
         };
-        /** @description The Frigate connection settings. Passwords are never returned. */
+        /** @description The Frigate connection settings. Passwords are never returned. `Version` is for `If-Match`. */
         readonly NvrView: {
             readonly address: string;
             readonly user: null | string;
             readonly hasPassword: boolean;
             readonly fingerprint: null | string;
             readonly broker: null | components["schemas"]["BrokerView"];
+            /** Format: int64 */
             readonly version: number;
         };
         /** @description A client for an app that cannot register itself. */
@@ -16208,6 +16443,10 @@ export interface components {
             readonly warnings: readonly string[];
             /** @description Whether some guests are not read yet, so that their stages can be wrong. The next request reads more. */
             readonly isPending: boolean;
+            /**
+             * Format: int64
+             * @description The version of ShutdownSettings PowerReadiness.Settings, for `If-Match`.
+             */
             readonly version: number;
         };
         /**
@@ -16323,7 +16562,7 @@ export interface components {
             readonly version: null | string;
             readonly tokenSetup: components["schemas"]["TokenSetup"];
         };
-        /** @description One thing that is wrong: all alerts and incidents with the same cause. It is derived, not stored. */
+        /** @description One thing that is wrong: all alerts and incidents with the same cause. Its text is made when it is read. */
         readonly Problem: {
             /** @description The ID of the problem's first alert. A problem that returns within minutes keeps it. */
             readonly id: string;
@@ -16433,6 +16672,8 @@ export interface components {
             readonly tool: string;
             readonly arguments: string;
             readonly description: string;
+            /** @description Where the description refers to guests. For the monitor's own use. */
+            readonly mentions?: null | string;
         };
         /** @description A protected node or guest that a shutdown or reboot affects. */
         readonly ProtectedResource: {
@@ -16496,6 +16737,8 @@ export interface components {
              * @default false
              */
             readonly isAdvice?: boolean;
+            /** @description Where the text refers to guests. For the monitor's own use. */
+            readonly mentions?: null | string;
         };
         /** @description A risk that a health check has found. Unlike an alert, it does not mean that something is broken. */
         readonly Recommendation: {
@@ -16508,6 +16751,9 @@ export interface components {
             readonly target: string;
             /** @description A one-sentence description for users. */
             readonly summary: string;
+            /** @description Where the summary refers to guests. For the monitor's own use. */
+            readonly mentions?: null | string;
+            readonly guests?: null | components["schemas"]["RecommendationGuests"];
             /** @description The evidence for the recommendation. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
             /** @description The kind of recommendation in a few words. Null for a kind that this version does not know. */
@@ -16531,6 +16777,11 @@ export interface components {
             readonly state: components["schemas"]["RecommendationState"];
             /** Format: date-time */
             readonly foundAt: string;
+            /**
+             * Format: date-time
+             * @description When a later health check last changed the recommendation. Null if none has.
+             */
+            readonly updatedAt?: null | string;
             readonly by: null | string;
             /** @description The reason given for dismissing the recommendation. */
             readonly reason: null | string;
@@ -16539,6 +16790,12 @@ export interface components {
         readonly RecommendationDecision: {
             readonly state: components["schemas"]["RecommendationState"];
             readonly reason?: null | string;
+        };
+        /** @description The guests that one recommendation sums up. `Count` can exceed the number of listed VMIDs. */
+        readonly RecommendationGuests: {
+            /** Format: int32 */
+            readonly count: number;
+            readonly vmids: readonly number[];
         };
         /**
          * @description The unfixed recommendations, most important first, and each cluster's latest report. `lastCheckAt` is when the last health
@@ -17266,6 +17523,7 @@ export interface components {
             /** Format: date-time */
             readonly certificateExpiresAt: null | string;
             readonly settings: null | components["schemas"]["ServiceCheckSettings"];
+            /** Format: int64 */
             readonly version: number;
         };
         /** @enum {string} */
@@ -17712,6 +17970,10 @@ export interface components {
             readonly isWorking: boolean;
             /** @description Why its latest request failed. */
             readonly lastError: null | string;
+            /**
+             * Format: int64
+             * @description The version for `If-Match`.
+             */
             readonly version: number;
         };
         /** @description The speech servers. */
@@ -17792,6 +18054,10 @@ export interface components {
             readonly removeCommand: string;
             /** @description Why the stored key cannot be read, or null. */
             readonly error: null | string;
+            /**
+             * Format: int64
+             * @description The version of the key, the port and the addresses, for `If-Match`.
+             */
             readonly version: number;
         };
         /** @description A node's SSH settings and status, for administrators. The address is null if SSH is not configured. */
@@ -18543,6 +18809,10 @@ export interface components {
             readonly cluster: null | string;
             /** @description The nodes that the UPS powers. Empty means all nodes of the cluster. */
             readonly nodes: readonly string[];
+            /**
+             * Format: int64
+             * @description The version for `If-Match`. Set only in responses.
+             */
             readonly version?: number;
         };
         readonly UpsConnectionList: {
@@ -19056,7 +19326,7 @@ export interface components {
             readonly problems: readonly components["schemas"]["WeeklyProblem"][];
             /**
              * Format: int64
-             * @description How long Jarvis could not reach the cluster. The availability of the nodes leaves this time out.
+             * @description How long Jarvis could not reach the cluster. It counts against a node only if the node was off.
              */
             readonly unreachableSeconds: number;
             /** Format: int32 */
@@ -19433,6 +19703,7 @@ export type HostKey = components['schemas']['HostKey'];
 export type Incident = components['schemas']['Incident'];
 export type IncidentDetails = components['schemas']['IncidentDetails'];
 export type IncidentList = components['schemas']['IncidentList'];
+export type IncidentMentions = components['schemas']['IncidentMentions'];
 export type IncidentState = components['schemas']['IncidentState'];
 export type IntegrationTestResult = components['schemas']['IntegrationTestResult'];
 export type InvestigationClaim = components['schemas']['InvestigationClaim'];
@@ -19598,6 +19869,7 @@ export type ReadBackKind = components['schemas']['ReadBackKind'];
 export type ReasonPart = components['schemas']['ReasonPart'];
 export type Recommendation = components['schemas']['Recommendation'];
 export type RecommendationDecision = components['schemas']['RecommendationDecision'];
+export type RecommendationGuests = components['schemas']['RecommendationGuests'];
 export type RecommendationPage = components['schemas']['RecommendationPage'];
 export type RecommendationState = components['schemas']['RecommendationState'];
 export type RecoveryCodesResponse = components['schemas']['RecoveryCodesResponse'];
