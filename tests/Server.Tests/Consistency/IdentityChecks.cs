@@ -200,7 +200,7 @@ internal static class IdentityChecks
     }
 
     /// <summary>Returns the guests that a recommendation is about, and those that its buttons change.</summary>
-    private static IEnumerable<int> ListGuests(JsonElement item)
+    private static List<int> ListGuests(JsonElement item)
     {
         var fixes = List(item, "proposals")
             .Append(item.GetProperty("proposal"))

@@ -173,7 +173,7 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuest
             cancellationToken
         );
 
-    private Task InsertAsync(
+    private Task<int> InsertAsync(
         string cluster,
         int vmid,
         string name,
