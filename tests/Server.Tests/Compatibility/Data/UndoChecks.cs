@@ -31,6 +31,8 @@ internal sealed class UndoChecks(JsonNode expected, SimulatorHost proxmox, TestC
             using var scope = proxmox.Cluster.Enter();
             proxmox.Cluster.Guests[id].Refresh();
         }
+
+        proxmox.ReportStatus();
     }
 
     /// <summary>Gives the new simulator the state that the runs left, without which their undos are refused.</summary>
