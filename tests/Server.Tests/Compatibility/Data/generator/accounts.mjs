@@ -53,6 +53,7 @@ export async function createApiKeys() {
   })
   const revoked = await api('POST', '/api/keys', { name: 'revoked', role: 'viewer', ceiling: 'green' })
   await api('DELETE', `/api/keys/${revoked.key.id}`)
+  await api('PUT', `/api/keys/${reader.key.id}/file-consent`, { always: true })
   return {
     reader: reader.secret,
     writer: writer.secret,

@@ -44,10 +44,16 @@ export async function createAssistantData(received) {
   return { path: '/api/chat', body: { ...question, sessionId }, sends: [secret('model'), alias] }
 }
 
-/** Leaves a provider's preset, and a paid model at a public address, which the generator cannot reach. */
+/**
+ * Leaves a provider's preset, a model whose key was removed, and a paid model at a public address, which the generator
+ * cannot reach and which may read files.
+ */
 export async function addUnusedModels() {
   const preset = { kind: 'openAi', provider: 'ollama', address: `${MOCK}/v1`, model: 'fixture-3b' }
   await api('POST', '/api/models', { ...preset, skipTest: true })
+  const keyless = { kind: 'openAi', name: 'Keyless', address: `${MOCK}/v1`, model: 'fixture-1b', skipTest: true }
+  await api('POST', '/api/models', { ...keyless, key: secret('removed') })
+  await api('PUT', '/api/models/Keyless', { ...keyless, key: '' })
   await api('POST', '/api/models', {
     kind: 'openAi',
     name: 'Hosted',
@@ -64,6 +70,7 @@ export async function addUnusedModels() {
     hideNames: false,
     allowBackground: true,
   })
+  await api('PUT', '/api/models/Hosted/file-consent', { always: true })
 }
 
 /** Leaves conditions and a scheduled report. Returns the request that waits for a guest to start. */

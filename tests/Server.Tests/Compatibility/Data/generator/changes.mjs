@@ -73,12 +73,12 @@ export async function replaceNotes(simulator) {
 export async function readGuestSettings(simulator) {
   const settings = {}
   for (const { vmid, node, type } of await callProxmox(simulator, 'GET', '/cluster/resources?type=vm')) {
-    const { meta, memory, description } = await callProxmox(
+    const { name, meta, memory, description } = await callProxmox(
       simulator,
       'GET',
       `/nodes/${node}/${type}/${vmid}/config`,
     )
-    settings[vmid] = { meta, memory, description }
+    settings[vmid] = { name, meta, memory, description }
   }
   return settings
 }

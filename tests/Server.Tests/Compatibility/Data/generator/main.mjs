@@ -43,9 +43,10 @@ import {
   acknowledgeAlert,
   addServiceChecks,
   createMonitoringData,
+  editThresholds,
   investigateWithModel,
   pairWatcher,
-  waitForAlert,
+  renameGuestWithProblem,
   waitForIncident,
 } from './monitoring.mjs'
 import { configureNotifications } from './notifications.mjs'
@@ -138,7 +139,8 @@ await recordConsoleSession()
 await createMonitoringData(simulator)
 await failBackups(simulator)
 await waitForIncident(101, 'proposed')
-await waitForAlert('service-down', 'guest/100')
+await renameGuestWithProblem(simulator)
+const outdatedForm = await editThresholds()
 await acknowledgeAlert()
 outgoing.push(await createAssistantData(received))
 await investigateWithModel()
@@ -205,6 +207,7 @@ const manifest = {
   poolChange,
   notesChange,
   reusedVmid,
+  outdatedForm,
   standingRequest,
   openAlerts,
   proposals,

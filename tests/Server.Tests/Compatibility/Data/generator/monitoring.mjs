@@ -1,9 +1,9 @@
 // Incidents, runbooks, service checks, investigations, watchers and health check findings.
-import { api, get, signIn } from './api.mjs'
+import { api, get, request, signIn } from './api.mjs'
 import { now, until } from './clock.mjs'
 import { select } from './select.mjs'
 import { HOST, MOCK, MOCK_PORT, SERVER } from './settings.mjs'
-import { addFault } from './simulator.mjs'
+import { addFault, callProxmox } from './simulator.mjs'
 
 const customRunbook = `name: restart-on-high-memory
 description: Restarts web containers that run out of memory.
@@ -123,6 +123,29 @@ export async function acknowledgeAlert() {
   const { id } = await waitForAlert('pbs-unavailable')
   await api('POST', `/api/problems/${id}/acknowledge`, { reason: 'The power supply is on order' })
   await api('POST', `/api/problems/${id}/silence`, { minutes: 900, reason: 'Until the delivery' })
+}
+
+/** Leaves an acknowledged problem that was raised under the guest's earlier name. */
+export async function renameGuestWithProblem(simulator) {
+  const { id } = await waitForAlert('service-down', 'guest/100')
+  await api('POST', `/api/problems/${id}/acknowledge`, { reason: 'The shop is moving' })
+  await callProxmox(simulator, 'PUT', '/nodes/pve1/qemu/100/config', { name: 'storefront' })
+  await until('the new name', async () =>
+    (await get(`/api/problems/${id}`)).problem.affected.some(({ name }) => name.includes('storefront')),
+  )
+}
+
+/** Leaves thresholds with earlier versions. Returns the save of a form that loaded one of them, and its result. */
+export async function editThresholds() {
+  const path = '/api/monitor/settings'
+  const response = await request('GET', path)
+  const etag = response.headers.get('etag')
+  const { settings } = await response.json()
+  const withLimits = (limits) => ({ ...settings, limits: { ...settings.limits, ...limits } })
+  const saved = { 'node-memory': { warning: 82, critical: 93, forMinutes: 7 } }
+  const unsaved = { 'guest-disk': { warning: 88, critical: 96 } }
+  await api('PUT', path, withLimits(saved), { headers: { 'if-match': etag } })
+  return { path, etag, body: withLimits(unsaved), merged: { settings: withLimits({ ...saved, ...unsaved }) } }
 }
 
 /** Returns the watcher's credential. */

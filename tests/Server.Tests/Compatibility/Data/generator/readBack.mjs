@@ -32,7 +32,7 @@ export async function readBack(runs, pastMoment, jobIds) {
   await read('/api/auth/sessions?all=true', 'id user startedAt address agent wall')
   await read('/api/wall', 'id name owner createdAt expiresAt isSuspended')
   await read('/api/recovery-key')
-  await read('/api/keys', 'id name owner role ceiling grants scope createdAt expiresAt')
+  await read('/api/keys', 'id name owner role ceiling grants scope createdAt expiresAt readsFiles')
   await read('/api/auth/factors', undefined, 'olga')
   await read('/api/auth/factor-policy')
   await read('/api/auth/sign-in-policy')
@@ -62,7 +62,9 @@ export async function readBack(runs, pastMoment, jobIds) {
     '/api/events?limit=500',
     'items. id at type severity source actor cluster node target summary data correlation',
   )
-  await read('/api/audit?limit=200', 'items')
+  // The list is one page, from which a later row would push the oldest.
+  const [{ seq }] = (await get('/api/audit?limit=1')).items
+  await read(`/api/audit?limit=200&before=${seq + 1}`, 'items')
   for (const { auditId } of runs) {
     await read(
       `/api/tools/runs/${auditId}`,
@@ -88,6 +90,11 @@ export async function readBack(runs, pastMoment, jobIds) {
     'items. id kind cluster target raisedAt acknowledgedBy clearedAt silencedUntil problemId evidence. label~ value~ ' +
       'acknowledgeReason silencedBy silenceReason',
   )
+  for (const { problemId, kind } of await listLastingAlerts()) {
+    const fields = 'problem. id kind target title~ acknowledgedBy acknowledgeReason silencedUntil'
+    // The guest of the failing service check was renamed.
+    await read(`/api/problems/${problemId}`, kind === 'service-down' ? `${fields} affected. name` : fields)
+  }
   const incidentFields =
     'id state kind cluster target node name~ severity summary~ alerts openedAt resolvedAt ' +
     'runbook approval blocked~ proposal. offers. tool arguments description~ ' +
@@ -143,7 +150,7 @@ export async function readBack(runs, pastMoment, jobIds) {
   await read(
     '/api/models',
     'models. name kind address model contextTokens maxOutputTokens callsTools inputPerMillion outputPerMillion ' +
-      'cacheReadPerMillion hasKey dailyTokens provider hideNames allowBackground caps',
+      'cacheReadPerMillion hasKey dailyTokens provider hideNames allowBackground readsFiles version caps',
   )
   await read('/api/spend', 'dailyCap monthlyCap lines')
   await read('/api/home/settings', 'address settings')
@@ -171,10 +178,13 @@ export async function readHistory() {
 }
 
 /** The alerts whose cause lasts in the tests. The server rebuilds its monitoring state from them. */
-export async function readOpenAlerts() {
+async function listLastingAlerts() {
   const kinds = ['backup-failed', 'guest-crashed', 'service-down', 'pbs-unavailable']
-  const alerts = (await get('/api/alerts?active=true')).items.filter(({ kind }) => kinds.includes(kind))
-  return select(alerts, ['id', 'kind', 'cluster', 'target', 'severity', 'raisedAt'])
+  return (await get('/api/alerts?active=true')).items.filter(({ kind }) => kinds.includes(kind))
+}
+
+export async function readOpenAlerts() {
+  return select(await listLastingAlerts(), ['id', 'kind', 'cluster', 'target', 'severity', 'raisedAt'])
 }
 
 /** The incidents that propose a fix while the kill switch is off. */

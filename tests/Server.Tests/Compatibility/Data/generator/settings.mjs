@@ -1,5 +1,5 @@
 /** The data format; see docs/development/releasing.md. */
-export const FORMAT = 5
+export const FORMAT = 6
 
 // The addresses and credentials of a fixture. The tests listen on the same addresses, because the data stores them.
 export const HOST = '127.77.0.1'
