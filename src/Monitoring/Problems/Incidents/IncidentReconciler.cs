@@ -305,9 +305,11 @@ internal sealed partial class IncidentReconciler(
                 incident = updated;
             }
 
+            // Until the cluster has been read after a restart, no runbook finds its target.
             if (
                 incident.State is not IncidentState.Acting
                 && primary.Severity is AlertSeverity.Warning
+                && runbookResolver.CreateContext(incident) is not { Snapshot.View.Header.ObservedAt: null }
                 && !runbookResolver.NeedsIncident(primary)
             )
             {

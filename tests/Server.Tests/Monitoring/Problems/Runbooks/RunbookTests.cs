@@ -98,6 +98,20 @@ public sealed class RunbookTests
     }
 
     [Fact]
+    public async Task A_proposed_retry_keeps_its_incident_after_a_restart()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 2);
+        await rig.RemoveFaultAsync(await FailToBackUpAsync(rig));
+        var before = await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Proposed, step: 5);
+
+        await rig.RestartAsync();
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(1), step: 5);
+
+        var after = await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Proposed, step: 5);
+        Assert.Equal(before.Id, after.Id);
+    }
+
+    [Fact]
     public async Task A_failed_backup_is_retried()
     {
         await using var rig = await RemediationRig.StartAsync();
