@@ -9,6 +9,23 @@ export type SecretInput = string | null
 /** In a request, null keeps the saved secret and an empty text removes it. */
 export const toSecretRequest = (input: SecretInput): string | null => (input === null ? '' : input || null)
 
+function parseOrigin(address: string): string | null {
+  try {
+    // `origin` is "null" for schemes such as mqtt.
+    const { protocol, host } = new URL(address)
+    return host ? `${protocol}//${host}` : null
+  } catch {
+    return null
+  }
+}
+
+/** Whether the scheme, host or port has changed. The server judges an address that is incomplete. */
+export function hasOtherOrigin(saved: string | null | undefined, entered: string): boolean {
+  const savedOrigin = parseOrigin(saved ?? '')
+  const enteredOrigin = parseOrigin(entered)
+  return savedOrigin !== null && enteredOrigin !== null && savedOrigin !== enteredOrigin
+}
+
 interface Props extends Omit<ComponentProps<typeof Field>, 'value' | 'onChange'> {
   /** What the secret is called, as in "Remove the saved key". */
   readonly noun: string

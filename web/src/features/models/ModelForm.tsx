@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Checkbox } from '../../components/forms/Checkbox.tsx'
 import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
-import { SecretField } from '../../components/forms/SecretField.tsx'
+import { hasOtherOrigin, SecretField } from '../../components/forms/SecretField.tsx'
 import { Select } from '../../components/forms/Select.tsx'
 import { Details } from '../../components/layout/Details.tsx'
 import type { ModelsView, ModelView, ProviderPresetView } from '../../contract/rest.gen.ts'
@@ -116,6 +116,7 @@ export function ModelForm({ view, existing = null, children, prepare, onDone, ..
         label={isHosted ? 'API key' : 'API key (optional)'}
         noun="key"
         isSaved={form.loaded?.hasKey ?? false}
+        isOutdated={hasOtherOrigin(form.loaded?.address, draft.address)}
         hint={isHosted && `Create a key at ${provider.keyPage}`}
         required={isHosted}
         value={draft.key}

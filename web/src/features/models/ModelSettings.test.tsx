@@ -238,6 +238,18 @@ it('a Claude model without a known price is saved with a token cap instead', asy
   })
 })
 
+it.each([
+  ['http://127.0.0.1:1/v2', 'Leave empty to keep the saved key.'],
+  ['http://127.0.0.1:2/v1', 'The saved key belongs to another address.'],
+])('says whether the saved key is kept for %s', async (address, hint) => {
+  const models = view({ ...qwen, configured: false, hasKey: true, version: 3 })
+  mockFetch({ 'GET /api/models': { status: 200, body: models } })
+  renderWithProviders(<ModelSettings />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Edit Qwen' }))
+  fireEvent.change(screen.getByLabelText('Address'), { target: { value: address } })
+  expect(screen.getByText(hint)).toBeTruthy()
+})
+
 it('keeps the saved key of a model unless the user removes it', async () => {
   const models = view({ ...qwen, configured: false, hasKey: true, version: 3 })
   const requests = mockFetch({

@@ -3,7 +3,12 @@ import { Checkbox } from '../../../components/forms/Checkbox.tsx'
 import { Field } from '../../../components/forms/Field.tsx'
 import { Form } from '../../../components/forms/Form.tsx'
 import { LITERAL_INPUT } from '../../../components/forms/literalInput.ts'
-import { SecretField, type SecretInput, toSecretRequest } from '../../../components/forms/SecretField.tsx'
+import {
+  hasOtherOrigin,
+  SecretField,
+  type SecretInput,
+  toSecretRequest,
+} from '../../../components/forms/SecretField.tsx'
 import type { NvrView } from '../../../contract/rest.gen.ts'
 import { useSettingsForm } from '../../../hooks/useSettingsForm.ts'
 import { describeError } from '../../../lib/api/errors.ts'
@@ -84,6 +89,7 @@ export function NvrForm({ saved, onDone, onCancel }: Props) {
         serverName="Frigate"
         draft={nvr}
         hasPassword={form.loaded?.hasPassword ?? false}
+        savedAddress={form.loaded?.address}
         example="http://frigate.lan:5000"
         hint="Port 5000 has no authentication. Port 8971 needs https:// and a password."
         required
@@ -99,6 +105,7 @@ export function NvrForm({ saved, onDone, onCancel }: Props) {
             serverName="Broker"
             draft={broker}
             hasPassword={form.loaded?.broker?.hasPassword ?? false}
+            savedAddress={form.loaded?.broker?.address}
             example="mqtts://broker.lan:8883"
             onChange={(draft) => form.update({ broker: draft })}
           />
@@ -126,6 +133,7 @@ interface FieldsProps {
   readonly serverName: string
   readonly draft: Draft
   readonly hasPassword: boolean
+  readonly savedAddress: string | undefined
   readonly example: string
   readonly hint?: string
   readonly required?: boolean
@@ -136,6 +144,7 @@ function ConnectionFields({
   serverName,
   draft,
   hasPassword,
+  savedAddress,
   example,
   hint,
   required = false,
@@ -165,6 +174,7 @@ function ConnectionFields({
         label={`${serverName} password`}
         noun="password"
         isSaved={hasPassword}
+        isOutdated={draft.user !== '' && hasOtherOrigin(savedAddress, draft.address)}
         value={draft.password}
         onChange={(password) => onChange({ ...draft, password })}
         maxLength={500}

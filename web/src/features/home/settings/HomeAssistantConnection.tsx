@@ -2,7 +2,12 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Field } from '../../../components/forms/Field.tsx'
 import { Form } from '../../../components/forms/Form.tsx'
-import { SecretField, type SecretInput, toSecretRequest } from '../../../components/forms/SecretField.tsx'
+import {
+  hasOtherOrigin,
+  SecretField,
+  type SecretInput,
+  toSecretRequest,
+} from '../../../components/forms/SecretField.tsx'
 import { Panel } from '../../../components/layout/Panel.tsx'
 import { RemoveDialog } from '../../../components/overlays/RemoveDialog.tsx'
 import { RowButton } from '../../../components/RowButton.tsx'
@@ -116,6 +121,7 @@ export function HomeAssistantConnection({ setup, admin, onChange }: Props) {
               label="Long-lived access token"
               noun="token"
               isSaved={canDisconnect}
+              isOutdated={hasOtherOrigin(form.loaded.address, form.values.address)}
               value={form.values.token}
               onChange={(token) => form.update({ token })}
               hint="Create it under Profile → Security, preferably in a separate account."

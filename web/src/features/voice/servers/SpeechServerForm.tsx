@@ -1,7 +1,12 @@
 import { Field } from '../../../components/forms/Field.tsx'
 import { Form } from '../../../components/forms/Form.tsx'
 import { LITERAL_INPUT } from '../../../components/forms/literalInput.ts'
-import { SecretField, type SecretInput, toSecretRequest } from '../../../components/forms/SecretField.tsx'
+import {
+  hasOtherOrigin,
+  SecretField,
+  type SecretInput,
+  toSecretRequest,
+} from '../../../components/forms/SecretField.tsx'
 import { Select } from '../../../components/forms/Select.tsx'
 import { Details } from '../../../components/layout/Details.tsx'
 import type { SpeechServerView } from '../../../contract/rest.gen.ts'
@@ -97,6 +102,7 @@ export function SpeechServerForm({ kind, saved, onDone, onCancel }: Props) {
         label="API key (optional)"
         noun="key"
         isSaved={form.loaded?.hasKey ?? false}
+        isOutdated={hasOtherOrigin(form.loaded?.address, address)}
         maxLength={1_000}
         value={key}
         onChange={(value) => form.update({ key: value })}
