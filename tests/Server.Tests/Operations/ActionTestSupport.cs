@@ -118,7 +118,7 @@ internal static class ActionTestSupport
         var snapshots = rig.Cluster.Server.Services.GetRequiredService<SafetySnapshotService>();
         Assert.True(
             await rig.WithClockAsync(
-                snapshots.TryCreateAsync(cluster, cluster.Current.Guest(vmid)!, name, ToolRig.Cancellation)
+                snapshots.TryCreateAsync(cluster, cluster.Current.Guest(vmid)!, name, "Test", ToolRig.Cancellation)
             )
         );
         await rig

@@ -123,7 +123,7 @@ internal sealed class TargetStateProvider(
         clusters.Find(guest.Target.Cluster) is { } cluster
         && cluster.Current.Guest(int.Parse(guest.Target.Id, System.Globalization.CultureInfo.InvariantCulture))
             is { Missing: false } row
-            ? await snapshots.TryCreateAsync(cluster, row, name, cancellationToken)
+            ? await snapshots.TryCreateAsync(cluster, row, name, "Created before a change", cancellationToken)
             : throw new InvalidOperationException($"{guest.Target} no longer exists.");
 
     // Tools receive the node name as it was typed, and Proxmox accepts only the exact spelling.

@@ -55,7 +55,8 @@ internal sealed class GuestUpdateSteps(
 
     public async Task CreateSnapshotAsync(GuestHandle handle, string name, CancellationToken cancellationToken)
     {
-        if (!await snapshots.TryCreateAsync(handle.Cluster, handle.Guest, name, cancellationToken))
+        const string description = "Created before an update";
+        if (!await snapshots.TryCreateAsync(handle.Cluster, handle.Guest, name, description, cancellationToken))
         {
             throw new WrongStateException("The guest's storage does not support snapshots.");
         }

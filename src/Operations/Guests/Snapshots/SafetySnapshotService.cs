@@ -20,6 +20,7 @@ internal sealed partial class SafetySnapshotService(
         LiveCluster cluster,
         GuestView guest,
         string name,
+        string description,
         CancellationToken cancellationToken
     )
     {
@@ -36,7 +37,7 @@ internal sealed partial class SafetySnapshotService(
                 guest.GetApiType(),
                 guest.Vmid,
                 name,
-                "made before a change",
+                description,
                 withMemory: false,
                 cancellationToken
             );

@@ -20,7 +20,7 @@ public sealed class StorageUsageTests
         var snapshots = rig.Cluster.Server.Services.GetRequiredService<SafetySnapshotService>();
         Assert.True(
             await rig.WithClockAsync(
-                snapshots.TryCreateAsync(cluster, cluster.Current.Guest(105)!, "safety", ToolRig.Cancellation)
+                snapshots.TryCreateAsync(cluster, cluster.Current.Guest(105)!, "safety", "Test", ToolRig.Cancellation)
             )
         );
 

@@ -299,6 +299,10 @@ public sealed class GuestUpdateTests
         ListenOnLoopback(rig, 101);
         var running = await StartBadUpdateAsync(rig, 101);
 
+        var listed = (await rig.GetFromProxmoxAsync(snapshots)).EnumerateArray();
+        var created = listed.Single(s => s.GetProperty("name").GetString() == running.Snapshot);
+        Assert.Equal("Created before an update", created.GetProperty("description").GetString()?.Trim());
+
         await rig.RunInProxmoxAsync(snapshots, ("snapname", "manual"));
 
         var update = await WaitForEndAsync(rig, 101);
