@@ -71,6 +71,11 @@ internal sealed class BackupAlertCheck(
         var verdicts = evaluator.EvaluateAll(view);
         monitored.Update(cluster, sources.Status, verdicts);
         await ResolveRecommendationsAsync(cluster, verdicts, cancellationToken);
+        await healthScans.AddRecommendationsAsync(
+            cluster,
+            scan => MissingBackupScan.AddMissing(scan, sources.Status, verdicts),
+            cancellationToken
+        );
         _evaluatedStatus = status;
         _evaluatedRuns = runs;
         _evaluatedDamage = damage;

@@ -26,10 +26,6 @@ internal sealed class MissingBackupScan(
         await strayBackups.AddToAsync(scan, sources.Status, cancellationToken);
         var evaluator = await evaluators.CreateAsync(cluster, sources, cancellationToken);
         var verdicts = evaluator.EvaluateAll(cluster.Current.View).ToList();
-        // Without any job or any backup, one entry covers all guests.
-        var isReportedOnce =
-            (sources.Status.AreJobsKnown && !sources.Status.Jobs.Any(job => job.Enabled))
-            || NoBackupsCondition.Evaluate(cluster.Current.View, sources.Status, verdicts, null) is not null;
         foreach (var verdict in verdicts)
         {
             if (verdict.Coverage.Protection is BackupProtection.Unknown)
@@ -48,8 +44,28 @@ internal sealed class MissingBackupScan(
             }
 
             scan.Checked.Add((Kind, guest.Ref));
-            if (verdict.Missing is { } summary && !isReportedOnce)
+        }
+
+        AddMissing(scan, sources.Status, verdicts);
+    }
+
+    /// <summary>Adds a recommendation for each guest that the Backups page lists without a backup.</summary>
+    public static void AddMissing(HealthScan scan, BackupStatus status, List<BackupVerdict> verdicts)
+    {
+        // Without any job or any backup, one entry covers all guests.
+        var isReportedOnce =
+            (status.AreJobsKnown && !status.Jobs.Any(job => job.Enabled))
+            || NoBackupsCondition.Evaluate(scan.Cluster.Current.View, status, verdicts, null) is not null;
+        if (isReportedOnce)
+        {
+            return;
+        }
+
+        foreach (var verdict in verdicts)
+        {
+            if (verdict.Missing is { } summary)
             {
+                var guest = verdict.Guest;
                 scan.AddRecommendation(
                     Kind,
                     guest.Ref,

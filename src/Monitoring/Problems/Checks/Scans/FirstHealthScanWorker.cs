@@ -42,10 +42,7 @@ internal sealed class FirstHealthScanWorker(
         foreach (var cluster in clusters.All.Where(checks.HaveFinished))
         {
             await scans.Recommendations.TryCatchUpAsync(cancellationToken);
-            if (
-                _seen.TryAdd(cluster, cluster)
-                && !scans.Recommendations.Open.Any(recommendation => recommendation.Cluster == cluster.Key)
-            )
+            if (_seen.TryAdd(cluster, cluster) && !scans.HasRecommendations(cluster))
             {
                 await scans.ScanNewClusterAsync(cluster, cancellationToken);
             }

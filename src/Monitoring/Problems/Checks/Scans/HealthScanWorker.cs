@@ -25,6 +25,9 @@ internal sealed class HealthScanWorker(
     public static Projection<Recommendation> Projection { get; } =
         new("finding", MonitoringJson.Default.Recommendation);
     private readonly SemaphoreSlim _scanLock = new(1, 1);
+
+    /// <summary>Keeps a health check and an alert check from adding the same recommendation.</summary>
+    private readonly SemaphoreSlim _saveLock = new(1, 1);
     private readonly ConditionalWeakTable<LiveCluster, HashSet<string>> _checkedForUpdates = [];
 
     /// <summary>True for a user's request, false for the schedule.</summary>
@@ -96,6 +99,34 @@ internal sealed class HealthScanWorker(
                 ),
             cancellationToken
         );
+
+    /// <summary>Stores the recommendations that an alert check has found, without waiting for the next health check.</summary>
+    /// <remarks>It does nothing before a cluster's first health check, which runs only while there is no recommendation.</remarks>
+    /// <exception cref="EventStoreUnavailableException">A recommendation could not be stored.</exception>
+    public async Task AddRecommendationsAsync(
+        LiveCluster cluster,
+        Action<HealthScan> check,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!_checkedForUpdates.TryGetValue(cluster, out _) && !HasRecommendations(cluster))
+        {
+            return;
+        }
+
+        var before = cluster.Current;
+        var scan = new HealthScan(cluster, history, time);
+        check(scan);
+        await SaveAsync(scan, before, IsOutdated, cancellationToken);
+
+        // An alert check runs every minute, so details wait for the health check.
+        static bool IsOutdated(Recommendation previous, Recommendation found) =>
+            previous.State is not RecommendationState.Dismissed
+            && (previous.IsObsolete || previous.Summary != found.Summary);
+    }
+
+    public bool HasRecommendations(LiveCluster cluster) =>
+        Recommendations.Open.Any(recommendation => recommendation.Cluster == cluster.Key);
 
     /// <summary>Runs a health check now. Returns false if one is already running.</summary>
     /// <remarks>A check that a user requested does not wait for the call budget, and replaces one that does.</remarks>
@@ -185,6 +216,7 @@ internal sealed class HealthScanWorker(
     {
         base.Dispose();
         _scanLock.Dispose();
+        _saveLock.Dispose();
         Recommendations.Dispose();
     }
 
@@ -305,43 +337,10 @@ internal sealed class HealthScanWorker(
             await step.RunAsync(scan, cancellationToken);
         }
 
-        var existing = Recommendations.Open.Where(f => f.Cluster == cluster.Key).ToDictionary(f => (f.Kind, f.Target));
-        foreach (var found in scan.Recommendations)
-        {
-            var recommendation = RecommendationRenderer.AddMentions(found, before, cluster.Current);
-            if (!existing.TryGetValue((recommendation.Kind, recommendation.Target), out var previous))
-            {
-                await Recommendations.AddAsync(
-                    CreateEvent("finding.new", recommendation, recommendation.Summary, null),
-                    recommendation,
-                    cancellationToken
-                );
-            }
-            else if (NeedsUpdate(previous, recommendation))
-            {
-                await Recommendations.ChangeAsync(
-                    previous.Id,
-                    current =>
-                        (
-                            CreateEvent("finding.changed", current, recommendation.Summary, null),
-                            current with
-                            {
-                                LiveSummary = recommendation.LiveSummary,
-                                UpdatedAt = recommendation.FoundAt,
-                                Guests = recommendation.Guests,
-                                Evidence = recommendation.Evidence,
-                                Proposal = recommendation.Proposal,
-                                Proposals = recommendation.Proposals,
-                                Commands = recommendation.Commands,
-                            }
-                        ),
-                    cancellationToken
-                );
-            }
-        }
-
+        var existing = Recommendations.Open.Where(f => f.Cluster == cluster.Key).ToList();
+        await SaveAsync(scan, before, NeedsUpdate, cancellationToken);
         var currentKeys = scan.Recommendations.Select(f => (f.Kind, f.Target)).ToHashSet();
-        foreach (var previous in existing.Values.Where(IsResolved))
+        foreach (var previous in existing.Where(IsResolved))
         {
             await ResolveAsync(previous, cancellationToken);
         }
@@ -369,6 +368,60 @@ internal sealed class HealthScanWorker(
             // Also closes an ignored recommendation, so that a new guest with the same VMID does not inherit it.
             return (scan.SeesAllGuests && IsRemovedGuest(cluster.Current, previous.Target))
                 || (previous.State is not RecommendationState.Dismissed && scan.Checked.Contains(key));
+        }
+    }
+
+    private async Task SaveAsync(
+        HealthScan scan,
+        ClusterSnapshot before,
+        Func<Recommendation, Recommendation, bool> needsUpdate,
+        CancellationToken cancellationToken
+    )
+    {
+        var cluster = scan.Cluster;
+        await _saveLock.WaitAsync(cancellationToken);
+        try
+        {
+            var existing = Recommendations
+                .Open.Where(f => f.Cluster == cluster.Key)
+                .ToDictionary(f => (f.Kind, f.Target));
+            foreach (var found in scan.Recommendations)
+            {
+                var recommendation = RecommendationRenderer.AddMentions(found, before, cluster.Current);
+                if (!existing.TryGetValue((recommendation.Kind, recommendation.Target), out var previous))
+                {
+                    await Recommendations.AddAsync(
+                        CreateEvent("finding.new", recommendation, recommendation.Summary, null),
+                        recommendation,
+                        cancellationToken
+                    );
+                }
+                else if (needsUpdate(previous, recommendation))
+                {
+                    await Recommendations.ChangeAsync(
+                        previous.Id,
+                        current =>
+                            (
+                                CreateEvent("finding.changed", current, recommendation.Summary, null),
+                                current with
+                                {
+                                    LiveSummary = recommendation.LiveSummary,
+                                    UpdatedAt = recommendation.FoundAt,
+                                    Guests = recommendation.Guests,
+                                    Evidence = recommendation.Evidence,
+                                    Proposal = recommendation.Proposal,
+                                    Proposals = recommendation.Proposals,
+                                    Commands = recommendation.Commands,
+                                }
+                            ),
+                        cancellationToken
+                    );
+                }
+            }
+        }
+        finally
+        {
+            _saveLock.Release();
         }
     }
 

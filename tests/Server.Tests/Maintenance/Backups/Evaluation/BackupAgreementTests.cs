@@ -3,6 +3,8 @@ using Jarvis.Integrations.Clusters;
 using Jarvis.Maintenance.Backups;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Core;
+using Jarvis.Platform.Events;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Monitoring.Problems;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -333,6 +335,59 @@ public sealed class BackupAgreementTests
         await lab.RunRoutineAsync();
 
         Assert.Equal(["guest/104", "guest/106"], GetTargets());
+    }
+
+    [Fact]
+    public async Task A_guest_without_a_backup_gets_one_recommendation_without_another_health_check()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        var worker = lab.Get<HealthScanWorker>();
+        var volume = await lab.Tools.BackUpAsync(ReuseRig.Vm);
+
+        // A recommendation would prevent the first health check.
+        await lab.RunRoutineAsync();
+        Assert.Empty(worker.Recommendations.Open);
+        await worker.ScanAsync(requested: true, CheckHarness.Cancellation);
+        Assert.DoesNotContain("spare (105) has no backup.", await ListAsync());
+
+        await lab.Tools.CreateAsync(120, "wiki");
+        Assert.Contains("wiki (120) has no backup.", await ListAsync());
+
+        await lab.Tools.DestroyAsync(120);
+        Assert.DoesNotContain("wiki (120) has no backup.", await ListAsync());
+
+        await lab.Tools.CreateAsync(120, "docs");
+        Assert.Contains("docs (120) has no backup.", await ListAsync());
+
+        var path = $"/nodes/pve3/storage/nfs/content/{Uri.EscapeDataString(volume)}";
+        await lab.Tools.RunInProxmoxAsync(HttpMethod.Delete, path);
+        Assert.Contains("spare (105) has no backup.", await ListAsync());
+
+        var eventCount = await CountEventsAsync();
+        await ListAsync();
+        Assert.Equal(eventCount, await CountEventsAsync());
+
+        // Also asserts that the Backups page has the same guests.
+        async Task<List<string>> ListAsync()
+        {
+            await lab.AdvanceAsync(TimeSpan.FromMinutes(1));
+            await lab.Rig.Server.Time.WaitUntilIdleAsync();
+            await lab.RunRoutineAsync();
+            var listed = worker.ListCurrent().Where(f => f.Kind is BackupEvaluator.MissingRecommendationKind).ToList();
+            var missing = (await GetCoverageAsync(lab)).Where(item => Text(item.Value, "protection") == "none");
+            Assert.Equal(
+                missing.Select(item => item.Key).Order(),
+                listed.Select(f => ResourceRef.Parse(f.Target).Vmid!.Value).Order()
+            );
+            return listed.ConvertAll(f => f.Summary);
+        }
+
+        async Task<int> CountEventsAsync()
+        {
+            var query = new EventQuery { Cluster = lab.Cluster.Key, Limit = EventQuery.MaxLimit };
+            var page = await lab.Get<EventLog>().ReadAsync(query, CheckHarness.Cancellation);
+            return page.Items.Count(row => row.Event.Type is "finding.new" or "finding.changed");
+        }
     }
 
     [Theory]
