@@ -274,6 +274,16 @@ public sealed class Approvals
         );
     }
 
+    /// <summary>Closes the open requests and the unused approvals of the runbooks of an incident that has ended.</summary>
+    public void WithdrawForIncident(string incident) =>
+        WithdrawWhere(
+            approval =>
+                JsonSerializer.Deserialize(approval.Caller, SafetyJson.Default.Caller) is Caller.Runbook runbook
+                && runbook.Incident == incident,
+            "the fix is no longer needed",
+            isListedAsWithdrawn: true
+        );
+
     internal void WithdrawForUser(string user, string reason) =>
         WithdrawWhere(approval => DependsOn(approval, user), reason);
 

@@ -15,13 +15,16 @@ internal sealed class FixProposalService(
     RunbookToolInvoker invoker
 )
 {
+    private static ApiError UnknownIncident =>
+        ApiError.NotFound("INCIDENT_UNKNOWN", "The incident does not exist or has been resolved.");
+
     /// <exception cref="EventStoreUnavailableException">The approval request could not be recorded on the incident.</exception>
     /// <exception cref="StoreUnavailableException">Approvals cannot be read.</exception>
     public async Task<Result<Approval, ApiError>> PlanAsync(string id, string user, CancellationToken cancellationToken)
     {
         if (incidents.Open.FirstOrDefault(i => i.Id == id) is not { } incident)
         {
-            return ApiError.NotFound("INCIDENT_UNKNOWN", "The incident does not exist or has been resolved.");
+            return UnknownIncident;
         }
 
         if (incident.State is IncidentState.Acting or IncidentState.Verifying || invoker.IsApproved(incident))
@@ -67,7 +70,7 @@ internal sealed class FixProposalService(
         }
 
         call = call with { LiveDescription = plannedCall.Describe(approval.Plan) };
-        await incidents.ChangeAsync(
+        var updated = await incidents.ChangeAsync(
             incident.Id,
             "incident.changed",
             $"{user} opened the proposed fix: {call.Description}.",
@@ -82,6 +85,14 @@ internal sealed class FixProposalService(
             user,
             cancellationToken
         );
+
+        // The incident has ended while its fix was planned.
+        if (updated is null)
+        {
+            invoker.WithdrawRequests(incident.Id);
+            return UnknownIncident;
+        }
+
         return approval;
     }
 

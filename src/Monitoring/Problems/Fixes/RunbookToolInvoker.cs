@@ -115,6 +115,19 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
     /// <exception cref="StoreUnavailableException">Approvals cannot be read.</exception>
     public Approval? FindApproval(string id) => kernel.Approvals.Find(id);
 
+    /// <summary>Withdraws the approval requests of an incident that has ended.</summary>
+    public void WithdrawRequests(string incidentId)
+    {
+        try
+        {
+            kernel.Approvals.WithdrawForIncident(incidentId);
+        }
+        catch (StoreUnavailableException)
+        {
+            // Nothing can be approved while the store is unavailable, and a request expires after minutes.
+        }
+    }
+
     /// <summary>Whether a user has approved the incident's fix. The incident records that some seconds later.</summary>
     public bool IsApproved(Incident incident)
     {

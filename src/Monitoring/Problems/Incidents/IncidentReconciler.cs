@@ -13,6 +13,7 @@ internal sealed partial class IncidentReconciler(
     IncidentStore incidents,
     RunbookResolver runbookResolver,
     RemediationEngine remediation,
+    RunbookToolInvoker invoker,
     TimeProvider time,
     ILogger<IncidentReconciler> log,
     WorkerSupervisor supervisor
@@ -402,12 +403,17 @@ internal sealed partial class IncidentReconciler(
         remediation.ClearState(incident.Id);
         var closedReason = remainingWarning is null ? await FindClosedReasonAsync(incident, cancellationToken) : null;
         var lastAttempt = closedReason is null && incident.Attempts is [.., var last] ? last : null;
+
+        // A user can have opened the fix since this step began.
+        var hasRequest = false;
         await incidents.ChangeAsync(
             incident.Id,
             "incident.resolved",
             IncidentSummaries.Resolved(incident.Name, closedReason ?? resolution, lastAttempt, stillAffected),
             i =>
-                i with
+            {
+                hasRequest = i.Approval is not null;
+                return i with
                 {
                     State = IncidentState.Resolved,
                     ResolvedAt = time.GetUtcNow(),
@@ -417,10 +423,16 @@ internal sealed partial class IncidentReconciler(
                     Blocked = null,
                     BlockedParts = null,
                     Approval = null,
-                },
+                };
+            },
             null,
             cancellationToken
         );
+        if (hasRequest)
+        {
+            invoker.WithdrawRequests(incident.Id);
+        }
+
         return null;
     }
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Integrations.Clusters;
 using Jarvis.Monitoring.Problems;
 using Jarvis.Platform.Auth;
 using Jarvis.Safety;
@@ -131,6 +132,61 @@ public sealed class FixApprovalTests
                 StringComparison.Ordinal
             )
         );
+    }
+
+    [Fact]
+    public async Task The_request_of_an_incident_that_has_ended_is_withdrawn_and_that_of_another_stays()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 2);
+        var ended = await RequestRestartAsync(rig, 102);
+        var other = await RequestRestartAsync(rig, 103);
+
+        await rig.Tools.PostToProxmoxAsync("/nodes/pve2/qemu/102/status/start");
+        await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Resolved);
+
+        Assert.Equal(other, Assert.Single(await ListAsync(rig)));
+        var path = $"/api/approvals/{ended}/decide";
+        var refusal = await rig.SendAsync(HttpMethod.Post, path, new { decision = "approve" }, HttpStatusCode.Conflict);
+        Assert.Equal("The request was withdrawn.", refusal.GetProperty("detail").GetString());
+    }
+
+    [Fact]
+    public async Task A_request_from_before_a_rename_is_reviewed_again_and_starts_its_own_guest()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 2);
+        var path = $"/api/approvals/{await RequestRestartAsync(rig, 102)}";
+        await rig.Tools.PutToProxmoxAsync("/nodes/pve2/qemu/102/config", ("name", "postgres"));
+        await rig.Tools.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", ("name", "db"));
+        await rig.WaitUntilAsync(
+            () => rig.Snapshot.Guest(102)!.Name is "postgres" && rig.Snapshot.Guest(105)!.Name is "db",
+            "the new names"
+        );
+
+        await ApproveAsync("Start db (102) on pve2.", HttpStatusCode.Conflict);
+        Assert.Empty(await rig.GetToolCallersAsync());
+
+        await ApproveAsync("Start postgres (102) on pve2.", HttpStatusCode.OK);
+        await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Resolved);
+        Assert.Equal(
+            (GuestStatus.Running, GuestStatus.Stopped),
+            (rig.Snapshot.Guest(102)!.Status, rig.Snapshot.Guest(105)!.Status)
+        );
+
+        async Task ApproveAsync(string summary, HttpStatusCode expected)
+        {
+            var request = await rig.SendAsync(HttpMethod.Get, path);
+            Assert.Equal(summary, request.GetProperty("plan").GetProperty("summary").GetString());
+            var decision = new { decision = "approve", seen = request.GetProperty("seen").GetString() };
+            await rig.Tools.WithClockAsync(rig.SendAsync(HttpMethod.Post, $"{path}/decide", decision, expected));
+        }
+    }
+
+    /// <summary>Crashes a guest and opens its fix. Returns the ID of the approval request.</summary>
+    private static async Task<string> RequestRestartAsync(RemediationRig rig, int vmid)
+    {
+        await rig.FaultAsync("guest-crash", $"{vmid}");
+        var incident = await rig.WaitForIncidentAsync($"guest/{vmid}", i => i.State is IncidentState.Proposed);
+        return await rig.PlanAsync(incident.Id);
     }
 
     private static Task<JsonElement> GetAsync(RemediationRig rig, string incident) =>
