@@ -104,7 +104,15 @@ public sealed class RunbookTests
         await rig.RemoveFaultAsync(await FailToBackUpAsync(rig));
         var before = await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Proposed, step: 5);
 
-        await rig.RestartAsync();
+        // Otherwise the first poll can finish before the incidents are processed.
+        var outage = await rig.FaultAsync("errors", "*", ("status", "503"));
+        await rig.Cluster.RestartAsync();
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(15));
+        Assert.Null(rig.Snapshot.View.Header.ObservedAt);
+        Assert.Contains(rig.Incidents.Open, i => i.Id == before.Id);
+
+        await rig.RemoveFaultAsync(outage);
+        await rig.WaitUntilAsync(() => rig.Snapshot.View.Header.ObservedAt is not null, "the first poll");
         await rig.AdvanceAsync(TimeSpan.FromMinutes(1), step: 5);
 
         var after = await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Proposed, step: 5);
