@@ -1,5 +1,6 @@
 using System.Net;
 using Jarvis.Monitoring.Problems;
+using Jarvis.Server.Tests.Integrations.Clusters;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
@@ -44,6 +45,22 @@ public sealed class StandingConditionTests
                 + @"The peak was 87% memory usage on 2026-06-01 12:0\d\u00a0UTC\.$",
             (await rig.WaitForEndAsync()).Text
         );
+    }
+
+    [Fact]
+    public async Task A_request_has_the_current_name_of_its_guest_in_the_list_and_in_its_last_report()
+    {
+        const string Description = "Report if the memory usage of redis (103) goes over 90%";
+        await using var rig = await StandingRig.StartAsync();
+        await rig.SayAsync("keep an eye on cache's memory for 3 minutes");
+
+        await rig.Tools.PutToProxmoxAsync("/nodes/pve2/lxc/103/config", ("hostname", "redis"));
+        await rig.RunForAsync(1);
+
+        var listed = Assert.Single((await rig.Tools.GetAsync("/api/standing-requests")).List());
+        Assert.Equal(Description, listed.GetProperty("description").GetString());
+        var report = (await rig.WaitForEndAsync()).Text;
+        Assert.StartsWith($"The request “{Description}” has ended.", report, StringComparison.Ordinal);
     }
 
     [Fact]
