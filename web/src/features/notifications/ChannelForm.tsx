@@ -61,6 +61,10 @@ export function ChannelForm({ view, before, onlyKind, onDone, onCancel }: Props)
   const { kind, name, values } = form.values
   const { title, fields } = findKind(kind)
   const isPush = kind === PUSH_KIND
+  // The server ties the secrets to the exact values of these fields.
+  const hasOtherPlace = fields.some(
+    ({ id, place }) => place && (values[id] ?? '').trim() !== (form.loaded?.values[id] ?? ''),
+  )
   // Types share field IDs, and the secret URL of one would appear unmasked as the address of another.
   const changeKind = (next: string) => form.update({ kind: next, values: {} })
   return (
@@ -98,6 +102,7 @@ export function ChannelForm({ view, before, onlyKind, onDone, onCancel }: Props)
             key={field.id}
             field={field}
             hasSavedSecret={form.loaded?.secrets.includes(field.id) ?? false}
+            hasOtherPlace={hasOtherPlace}
             value={values[field.id]}
             onChange={(value) => form.update({ values: { ...values, [field.id]: value } })}
           />
@@ -111,11 +116,13 @@ interface InputProps {
   readonly field: ChannelField
   /** The server has a secret for this field and does not return it. */
   readonly hasSavedSecret: boolean
+  /** The form has another destination than the saved channel. */
+  readonly hasOtherPlace: boolean
   readonly value: SecretInput | undefined
   readonly onChange: (value: SecretInput) => void
 }
 
-function ChannelInput({ field, hasSavedSecret, value = '', onChange }: InputProps) {
+function ChannelInput({ field, hasSavedSecret, hasOtherPlace, value = '', onChange }: InputProps) {
   const { label, choices, secret, optional, hint, example } = field
   if (choices) {
     return (
@@ -136,7 +143,14 @@ function ChannelInput({ field, hasSavedSecret, value = '', onChange }: InputProp
     required: !optional,
   }
   return secret ? (
-    <SecretField {...input} noun="value" isSaved={hasSavedSecret} value={value} onChange={onChange} />
+    <SecretField
+      {...input}
+      noun="value"
+      isSaved={hasSavedSecret}
+      isOutdated={hasOtherPlace}
+      value={value}
+      onChange={onChange}
+    />
   ) : (
     <Field {...input} type="text" value={value ?? ''} onChange={(event) => onChange(event.target.value)} />
   )
