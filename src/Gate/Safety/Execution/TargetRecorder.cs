@@ -14,7 +14,6 @@ internal sealed class TargetRecorder(Tool tool, OutputPolicy output)
     private readonly HashSet<string> _inProgress = new(StringComparer.Ordinal);
     private readonly AsyncLocal<string?> _current = new();
     private (string Verb, string Noun) _wording = ("Changed", "target");
-    private string? _nothingToDoReason;
 
     /// <summary>The target that the calling flow has begun and that has no result yet, or null.</summary>
     public string? Current
@@ -67,8 +66,6 @@ internal sealed class TargetRecorder(Tool tool, OutputPolicy output)
         }
     }
 
-    public void RecordNothingToDo(string reason) => _nothingToDoReason = reason;
-
     /// <summary>
     /// Adds the summary to an outcome. A run with a target that did not get its change is not completed, whatever the
     /// tool returned.
@@ -77,11 +74,9 @@ internal sealed class TargetRecorder(Tool tool, OutputPolicy output)
     {
         var recorded = ListResults(outcome);
         var changedNothing = outcome is ToolOutcome.Completed && recorded.TrueForAll(NeedsNoChange);
-        if (changedNothing && (recorded.Count > 0 || _nothingToDoReason is not null || verifier.FoundNothingToChange))
+        if (changedNothing && (recorded.Count > 0 || verifier.FoundNothingToChange))
         {
-            var reason = _nothingToDoReason is null
-                ? DescribeExclusion(recorded)
-                : Sanitize(_nothingToDoReason, MaxLabelLength);
+            var reason = DescribeExclusion(recorded);
             return verifier.HasFailedRead
                 ? verifier.Apply(outcome)
                 : AddSummary(outcome, RunSummary.NothingToDo(reason) with { Targets = recorded });

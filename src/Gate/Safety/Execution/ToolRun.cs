@@ -130,9 +130,6 @@ public sealed class ToolRun
     /// <summary>Records the result of a target, and replaces its earlier one. The gate derives the run's outcome from these.</summary>
     public void Record(TargetResult result) => Recorder!.Record(result);
 
-    /// <summary>Records that the run found nothing to change. The reason must hold no untrusted text.</summary>
-    public void ReportNothingToDo(string reason) => Recorder!.RecordNothingToDo(reason);
-
     /// <summary>
     /// Checks the protected targets, the kill switch and the caller's account again, and returns the reason why the run
     /// must not continue, or null. Call it before a step that cannot be undone and that starts long after the approval.

@@ -63,9 +63,6 @@ internal static class TaskPhrases
             ? vmid
             : null;
 
-    /// <summary>Returns null if the text is not the UPID of a guest's task.</summary>
-    public static int? FindVmid(string? upid) => Upid.TryParse(upid, out var task) ? GetVmid(task) : null;
-
     /// <summary>Returns a phrase such as "start immich (111)". <paramref name="guest"/> is null for a node's task.</summary>
     public static string Create(Upid task, string? guest)
     {

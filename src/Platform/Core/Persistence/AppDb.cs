@@ -39,7 +39,7 @@ public sealed partial class AppDb(
     private readonly SemaphoreSlim _writeLock = new(1, 1);
 
     /// <summary>Idle read-only connections. Opening one takes longer than most reads.</summary>
-    private readonly ConcurrentBag<AppDbReader> _readers = [];
+    private readonly ConcurrentBag<SqliteConnection> _readers = [];
     private IDisposable? _folderLock;
     private DateTime _checkpointedWriteTime;
     private bool _disposed;
@@ -64,17 +64,6 @@ public sealed partial class AppDb(
     {
         cancellationToken.ThrowIfCancellationRequested();
         return Task.FromResult(Read(read));
-    }
-
-    /// <summary>
-    /// For a read that a worker repeats: runs it again only after a write. Pass a static function, whose result is small and
-    /// depends only on the database. Callers share that result, and must not change it.
-    /// </summary>
-    /// <exception cref="DbException">The file cannot be read.</exception>
-    public Task<T> ReadCachedAsync<T>(Func<SqliteConnection, T> read, CancellationToken cancellationToken)
-    {
-        cancellationToken.ThrowIfCancellationRequested();
-        return Task.FromResult(UseReader(reader => reader.ReadIfChanged(read)));
     }
 
     /// <summary>
@@ -171,28 +160,12 @@ public sealed partial class AppDb(
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <inheritdoc cref="ReadAsync{T}"/>
-    internal T Read<T>(Func<SqliteConnection, T> read) => UseReader(reader => read(reader.Connection));
-
-    /// <summary>Checkpoints the database if necessary, or tries to open it if it is unavailable.</summary>
-    internal void Maintain()
-    {
-        if (_unavailableReason is null)
-        {
-            CheckpointIfNeeded();
-            RetestWriting();
-        }
-        else
-        {
-            TryOpen();
-        }
-    }
-
-    private T UseReader<T>(Func<AppDbReader, T> read)
+    internal T Read<T>(Func<SqliteConnection, T> read)
     {
         ThrowIfUnusable();
         if (!_readers.TryTake(out var reader))
         {
-            reader = new(_file.OpenReader());
+            reader = _file.OpenReader();
         }
 
         try
@@ -205,6 +178,20 @@ public sealed partial class AppDb(
         {
             reader.Dispose();
             throw;
+        }
+    }
+
+    /// <summary>Checkpoints the database if necessary, or tries to open it if it is unavailable.</summary>
+    internal void Maintain()
+    {
+        if (_unavailableReason is null)
+        {
+            CheckpointIfNeeded();
+            RetestWriting();
+        }
+        else
+        {
+            TryOpen();
         }
     }
 

@@ -31,31 +31,6 @@ public sealed class AppDbTests : IDisposable
     }
 
     [Fact]
-    public async Task A_cached_read_runs_again_only_after_a_write_by_any_connection()
-    {
-        using var host = await StartHostAsync();
-        var db = Db(host);
-        Func<SqliteConnection, List<string>> read = static connection =>
-            SqliteStructure.Query(connection, "SELECT name FROM pseudonyms");
-
-        var first = await db.ReadCachedAsync(read, Cancellation);
-        Assert.Same(first, await db.ReadCachedAsync(read, Cancellation));
-
-        await db.WriteAsync(InsertAlias("Rex"), Cancellation);
-        Assert.Equal(["Rex"], await db.ReadCachedAsync(read, Cancellation));
-
-        using (var other = new SqliteConnection($"Data Source={Path.Combine(_folder.Path, AppDb.Name)};Pooling=false"))
-        {
-            other.Open();
-            using var rename = other.Command("UPDATE pseudonyms SET name = 'Max'");
-            rename.ExecuteNonQuery();
-        }
-
-        Assert.Equal(["Max"], await db.ReadCachedAsync(read, Cancellation));
-        await host.StopAsync(Cancellation);
-    }
-
-    [Fact]
     public async Task Closing_the_database_waits_for_a_write_in_progress()
     {
         using (var host = await StartHostAsync())
