@@ -26,8 +26,13 @@ internal sealed class EmailChannel(TimeProvider time) : NotificationChannel
     public override IReadOnlyList<ChannelField> Fields =>
         [
             new("host", "Mail server") { Place = true, Example = "smtp.example.com" },
-            new("port", "Port") { Example = "587", Hint = "Use 587 with STARTTLS, or 465 with TLS." },
-            new("security", "Encryption") { Choices = [StartTls, Tls, Plain] },
+            new("port", "Port")
+            {
+                Place = true,
+                Example = "587",
+                Hint = "Use 587 with STARTTLS, or 465 with TLS.",
+            },
+            new("security", "Encryption") { Place = true, Choices = [StartTls, Tls, Plain] },
             new("user", "User") { Optional = true },
             new("password", "Password")
             {

@@ -72,6 +72,44 @@ public sealed class ChannelTests
         Assert.Single(smtp.Received);
     }
 
+    [Theory]
+    [InlineData(true, "none", "you@example.com", HttpStatusCode.BadRequest)]
+    [InlineData(false, "TLS", "you@example.com", HttpStatusCode.BadRequest)]
+    [InlineData(false, "none", "them@example.com", HttpStatusCode.OK)]
+    public async Task The_SMTP_password_is_kept_only_for_the_same_port_and_encryption(
+        bool isOtherPort,
+        string security,
+        string to,
+        HttpStatusCode status
+    )
+    {
+        await using var rig = await NotificationRig.StartAsync();
+        var savedPort = TestPorts.Next();
+        var id = await rig.AddEmailChannelAsync(savedPort);
+        var values = new
+        {
+            host = "127.0.0.1",
+            port = $"{(isOtherPort ? TestPorts.Next() : savedPort)}",
+            security,
+            user = "jarvis",
+            from = "jarvis@example.com",
+            to,
+        };
+        var form = new
+        {
+            kind = "email",
+            name = "Mail",
+            values,
+        };
+
+        var response = await rig.SendAsync(HttpMethod.Put, $"/channels/{id}", form, status);
+
+        Assert.Equal(
+            status is HttpStatusCode.BadRequest,
+            $"{response}".Contains("belongs to another address", StringComparison.Ordinal)
+        );
+    }
+
     [Fact]
     public async Task SMTP_errors_include_the_server_response_but_not_the_password()
     {
