@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Platform.Core;
@@ -27,6 +28,10 @@ public sealed partial class UpgradeBackup(
     private bool _backedUp;
     private string? _failure;
     private long _failedAt;
+
+    /// <summary>The partial archive or the staging folder of a backup that was killed.</summary>
+    [GeneratedRegex($@"^{Prefix}[0-9]{{8}}-[0-9]{{6}}\.tar\.gz\.[0-9a-f]{{32}}(\.d|\.secrets)?\z")]
+    private static partial Regex LeftoverName { get; }
 
     /// <exception cref="IOException">The database needs a migration and the backup failed.</exception>
     internal void BeforeMigration(string database, IReadOnlyDictionary<string, long> versions)
@@ -92,7 +97,7 @@ public sealed partial class UpgradeBackup(
         );
     }
 
-    /// <summary>Ends the upgrade once no database needs a migration, and deletes the oldest archives.</summary>
+    /// <summary>Ends the upgrade once no database needs a migration, and deletes the oldest archives and any leftovers.</summary>
     internal void AfterMigration()
     {
         if (
@@ -120,6 +125,18 @@ public sealed partial class UpgradeBackup(
         {
             File.Delete(file);
         }
+
+        foreach (var file in Directory.GetFiles(directory).Where(IsLeftover))
+        {
+            File.Delete(file);
+        }
+
+        foreach (var staging in Directory.GetDirectories(directory).Where(IsLeftover))
+        {
+            Directory.Delete(staging, recursive: true);
+        }
+
+        static bool IsLeftover(string path) => LeftoverName.IsMatch(Path.GetFileName(path));
     }
 
     // A new database has nothing to back up, and a database of a newer release is refused without a migration.

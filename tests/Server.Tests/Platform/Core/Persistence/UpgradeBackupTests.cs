@@ -100,6 +100,22 @@ public sealed class UpgradeBackupTests : IDisposable
     }
 
     [Fact]
+    public void The_end_of_an_upgrade_deletes_the_leftovers_of_a_killed_backup()
+    {
+        var partial = Path.Combine(Backups, $"jarvis-pre-upgrade-19990101-000000.tar.gz.{Guid.Empty:N}");
+        Directory.CreateDirectory($"{partial}.d");
+        string[] files = [partial, $"{partial}.secrets", $"{partial}.d/jarvis.db"];
+        Array.ForEach(files, file => File.WriteAllText(file, ""));
+        _host.Start();
+        _host.Version = 2;
+
+        _host.Start();
+
+        var remaining = Assert.Single(Directory.GetFileSystemEntries(Backups));
+        Assert.Equal("jarvis-pre-upgrade-20000101-000000.tar.gz", Path.GetFileName(remaining));
+    }
+
+    [Fact]
     public async Task Another_layout_keeps_the_backup_inside_the_data_folder_and_out_of_later_backups()
     {
         var host = new StorageHost(_folder.File("state"));
