@@ -41,6 +41,29 @@ public sealed class DataCompatibilityTests : IDisposable
     }
 
     [Theory]
+    [Trait(TestLevel.Name, TestLevel.Long)]
+    [InlineData(UpgradeStage.WritingBackup)]
+    [InlineData(UpgradeStage.BackedUp)]
+    [InlineData(UpgradeStage.Migrating)]
+    [InlineData(UpgradeStage.Committed)]
+    public async Task A_server_that_is_killed_during_the_upgrade_loses_no_data_and_no_secret(UpgradeStage stage)
+    {
+        var data = new ReleasedData("0.4.0");
+        data.ExtractDataFolder(DataFolder);
+        var backups = _folder.File("backups");
+        var writtenAt = data.ReadExpected()["now"]!.GetValue<DateTimeOffset>();
+
+        await KilledUpgrade.RunAsync(new(DataFolder), backups, writtenAt, stage);
+
+        await VerifyAsync(data);
+        Assert.False(File.Exists(Path.Combine(DataFolder, KilledUpgrade.ConvertedFile)));
+        Assert.False(File.Exists(Path.Combine(DataFolder, UpgradeBackup.Marker)));
+        var upgradeFiles = Directory.GetFileSystemEntries(backups, "jarvis-pre-upgrade-*");
+        Assert.NotEmpty(upgradeFiles);
+        Assert.All(upgradeFiles, path => Assert.EndsWith(".tar.gz", path, StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData("0.4.0")]
     [InlineData("format-6")]
     public async Task A_released_backup_restores_with_all_its_data(string release)

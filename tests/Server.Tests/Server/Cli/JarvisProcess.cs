@@ -57,6 +57,12 @@ internal sealed class JarvisProcess : IDisposable
         await kill.WaitForExitAsync(Cancellation);
     }
 
+    public Task KillAsync()
+    {
+        _process.Kill();
+        return _process.WaitForExitAsync(Cancellation);
+    }
+
     public async Task<CliRun> WaitForExitAsync()
     {
         _output.Append(
