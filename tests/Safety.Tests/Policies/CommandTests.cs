@@ -151,6 +151,16 @@ public sealed class CommandTests
         Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToRead(path));
 
     [Theory]
+    [InlineData("/opt/app/.env", true)]
+    [InlineData("/root/.ssh/.env", false)]
+    public void A_refusal_points_to_the_file_tools_only_if_they_can_read_the_file(string path, bool hasHint)
+    {
+        var refusal = Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToRead(path));
+
+        Assert.Equal(hasHint, refusal.Message.Contains("the file tools show it", StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData("/proc/self/environ")]
     [InlineData("/proc/1/root/etc/shadow")]
     [InlineData("/dev/sda")]

@@ -309,7 +309,8 @@ public sealed class PathPolicy(IReadOnlyList<string> roots, IReadOnlyList<string
         var rule = Array.Find([.. SecretNames, .. EnvironmentNames], name => MatchesName(plain, [name])) is { } pattern
             ? $"named {pattern}"
             : $"at or under {Array.Find(BlockedPaths, root => IsWithin(plain, root))}";
-        return $"a path {rule} often contains secrets, so Jarvis blocks it without checking whether it exists";
+        var hint = IsSecretInGuest(plain) ? "" : ". In a guest, the file tools show it with its secrets masked";
+        return $"a path {rule} often contains secrets, so Jarvis blocks it without checking whether it exists{hint}";
     }
 
     private static bool MatchesName(string plain, string[] patterns) =>
