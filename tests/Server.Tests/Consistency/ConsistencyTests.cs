@@ -159,6 +159,11 @@ public sealed class ConsistencyTests
     public Task A_job_has_one_Activity_row_and_raises_no_alert() => PlaySequenceAsync(JobSteps.EditWhileOffAsync);
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task A_clone_that_a_restart_interrupts_has_one_Activity_row_and_raises_no_alert() =>
+        PlaySequenceAsync(CopySteps.RestartDuringCloneAsync);
+
+    [Fact]
     public async Task Each_separate_action_of_a_model_has_one_Activity_row_and_raises_no_alert()
     {
         await using var llm = await FakeLlm.StartAsync();

@@ -129,6 +129,7 @@ public sealed class EightWeeksTests
         Assert.Equal(Guests.Length, history.Count(update => (update.Snapshot ?? update.Backup) is not null));
     }
 
+    /// <summary>The embedded simulator cannot install packages on a node. The drain is what restore points can block.</summary>
     private static async Task RebootNodeAsync(ToolRig rig)
     {
         var args = new
