@@ -19,7 +19,13 @@ internal static class CopySteps
             new_vmid = Copy,
         };
         var bearer = await world.GetTokenAsync("admin");
-        var (_, started) = await rig.Tools.CallAsync("clone_guest", arguments, confirmed: true, bearer, respondAsync: true);
+        var (_, started) = await rig.Tools.CallAsync(
+            "clone_guest",
+            arguments,
+            confirmed: true,
+            bearer,
+            respondAsync: true
+        );
         var invoker = rig.Cluster.Server.Services.GetRequiredService<SafetyKernel>().Invoker;
         while (!invoker.ListRunning().Any(run => run.Upid is not null))
         {

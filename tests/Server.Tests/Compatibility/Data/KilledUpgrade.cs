@@ -28,7 +28,9 @@ internal static class KilledUpgrade
     public static async Task RunAsync(DataFolder data, string backups, DateTimeOffset writtenAt, UpgradeStage stage)
     {
         using var server = Start(data, backups, writtenAt);
-        await Polling.UntilAsync("the backup", () => Directory.Exists(backups) && Directory.GetFiles(backups).Length > 0);
+        await Polling.UntilAsync("the backup", () =>
+            Directory.Exists(backups) && Directory.GetFiles(backups).Length > 0
+        );
 
         // The backup has released this lock. The server waits for it before it deletes the converted files, and so starts
         // no worker.

@@ -42,7 +42,9 @@ public sealed class FurtherFaultTests
                 );
 
         int CountMessages(string disk) =>
-            hook.Requests.Count(request => $"{request.Body}".Contains($"Disk {disk} is worn", StringComparison.Ordinal));
+            hook.Requests.Count(request =>
+                $"{request.Body}".Contains($"Disk {disk} is worn", StringComparison.Ordinal)
+            );
     }
 
     [Fact]
