@@ -219,7 +219,8 @@ public sealed class ScheduleQueueTests
         Assert.Equal(nights * SchedulesPerNight, runs.Count);
         rig.Cluster.Signed = await rig.Cluster.Server.SignInAsync();
         var updates = await rig.ListAsync("/api/guest-updates");
-        var safetySnapshots = updates.Count(update => update.GetProperty("snapshot").GetString() is not null);
+        // The history stops naming a snapshot once it has expired, but its task stays in Proxmox's list.
+        var safetySnapshots = updates.Count(u => u.GetProperty("state").GetString() is "updated" or "notVerified");
         Assert.Equal(nights, updates.Count);
         Assert.Equal((2 * nights) + safetySnapshots, (await rig.GetTasksAsync("pve2", "qmsnapshot", start)).Count);
     }
